@@ -44,7 +44,7 @@ final class CommandRouter {
             case "/nodes" -> _ -> ListCommands.nodes(source.diagnose());
             case "/pools" -> _ -> ListCommands.pools(source.diagnose());
             case "/peers" -> _ -> ListCommands.peers(source.diagnose());
-            case "/history" -> query -> ListCommands.history(source.diagnose().snapshot(), query.get("namespace"));
+            case "/history" -> query -> ListCommands.history(source.diagnose(), query.get("namespace"));
             case "/who" -> this::who;
             case "/why" -> query -> why(query, true);
             case "/story" ->

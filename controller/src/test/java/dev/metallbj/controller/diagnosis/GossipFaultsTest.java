@@ -141,6 +141,14 @@ class GossipFaultsTest {
     }
 
     @Test
+    void aSpeakerWithoutItsGossipAddressCannotDeclareNodesDown() {
+        List.of("a", "b").forEach(node -> cluster.report("c").deadPeers.put(node, cluster.now));
+        cluster.reportProblem("c", true, "GossipAddressGone", "192.0.2.3", "the node no longer has this address");
+
+        assertEquals(List.of("error GossipAddressGone/192.0.2.3/c"), cluster.problems());
+    }
+
+    @Test
     void aLostGossipAddressExplainsWhatLooksLikeAFirewall() {
         reportBothWays("GossipPeerSilent");
         isolateC();

@@ -44,7 +44,7 @@ class HistoryTest {
         waitSeconds(40);
         cluster.moved("web", "", "a", "rules", 0);
 
-        assertHistory("198.18.0.1 - a restored 50s", "198.18.0.1 a - withdrawn -", "198.18.0.1 b a failover 312ms");
+        assertHistory("198.18.0.1 - a restored -", "198.18.0.1 a - withdrawn -", "198.18.0.1 b a failover 312ms");
         cluster.run("/history?format=wide")
                 .assertHas(0, "OUTAGE REASON", "2026-01-01T12:00:10Z shop/web", "no ready endpoints");
         cluster.run("/history?namespace=other").assertHas(0, "No IP has moved");
@@ -92,7 +92,28 @@ class HistoryTest {
                 "web",
                 "announceFailed",
                 "no node can announce LB IP \"198.18.0.1\": no live speaker: " + unreachable + "; label x: c");
+        assertHistory("198.18.0.1 " + shown + " - resolved -", "198.18.0.1 - a new -");
+
+        List.of("b", "c").forEach(node -> cluster.report(node).deadPeers.put("a", cluster.now));
         assertHistory("198.18.0.1 " + shown + " - failed -", "198.18.0.1 - a new -");
+    }
+
+    @Test
+    void aFailureDoesNotStandForALaterOneThatHasNoEvent() {
+        cluster.moved("web", "", "a", "new", 0);
+        waitSeconds(60);
+        cluster.event("web", "announceFailed", "no node can announce LB IP \"198.18.0.1\": no live speaker: a");
+        waitSeconds(60);
+        List.of("b", "c").forEach(node -> cluster.report(node).deadPeers.put("a", cluster.now));
+        assertHistory("198.18.0.1 a - resolved -", "198.18.0.1 - a new -");
+    }
+
+    @Test
+    void aNodeThatResumesEndsItsFailure() {
+        cluster.event("web", "announceFailed", "no node can announce LB IP \"198.18.0.1\": no live speaker: a");
+        waitSeconds(16);
+        cluster.moved("web", "", "a", "rules", 0);
+        assertHistory("198.18.0.1 - a restored -", "198.18.0.1 - - failed -");
     }
 
     @Test
@@ -111,7 +132,7 @@ class HistoryTest {
         cluster.event("web", "announceFailed", "no ready endpoints");
         waitSeconds(5);
         cluster.moved("web", "b", "a", "drain", 0);
-        assertHistory("198.18.0.1 - a restored 5000ms", "198.18.0.1 b - withdrawn -", "198.18.0.1 - b new -");
+        assertHistory("198.18.0.1 - a restored -", "198.18.0.1 b - withdrawn -", "198.18.0.1 - b new -");
     }
 
     @Test

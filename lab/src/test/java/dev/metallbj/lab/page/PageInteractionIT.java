@@ -338,6 +338,15 @@ class PageInteractionIT {
     }
 
     @Test
+    void anOutageThatHasEndedIsNotShownAsCurrent() {
+        controller.editOverview(overview -> overview.withArray("moves").add(parse("""
+                {"time": "2026-01-01T09:00:00Z", "epochMillis": 1, "service": "shop/web", "from": "node-b", "to": "",
+                 "cause": "resolved", "silentMillis": 0}""")));
+        open(DESKTOP, "");
+        page.awaitText("#history", "shop/web reported down on node-b, but recovered (duration unknown)");
+    }
+
+    @Test
     void aHistoryLineNamesTheFailedNodeAndOpensToListItsServices() {
         List<ObjectNode> failures = Stream.of(1, 2, 3, 4, 5)
                 .map(i -> parse("""

@@ -12,10 +12,10 @@ import java.util.Optional;
  * to no node in the same way, without a cause. Pure.
  *
  * @param from the previous node, or empty if there was none or it is unknown
- * @param silent how long no node replied, in whole milliseconds; zero for a handover without a gap, or if it
- *     is unknown
+ * @param silent how long no node replied, in whole milliseconds; zero for a handover without a gap, and empty if it is
+ *     unknown
  */
-public record Move(Optional<String> from, Cause cause, Duration silent) {
+public record Move(Optional<String> from, Cause cause, Optional<Duration> silent) {
     private static final String FROM = "metallb.io/moved-from";
     private static final String CAUSE = "metallb.io/move-cause";
     private static final String SILENT = "metallb.io/silent-millis";
@@ -43,7 +43,7 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
         Map<String, String> all = new LinkedHashMap<>();
         from.ifPresent(node -> all.put(FROM, node));
         all.put(CAUSE, cause.name().toLowerCase(Locale.ROOT));
-        all.put(SILENT, Long.toString(silent.toMillis()));
+        silent.ifPresent(time -> all.put(SILENT, Long.toString(time.toMillis())));
         return all;
     }
 
@@ -51,7 +51,7 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
      * Returns the annotations for the Event of a Service that no node announces.
      *
      * @param from the node that announced it last; empty if none is known
-     * @param silent how long ago that node stopped
+     * @param silent how long ago that node stopped; zero if that is unknown
      */
     public static Map<String, String> withdrawalAnnotations(String from, Duration silent) {
         return from.isEmpty() ? Map.of() : Map.of(FROM, from, SILENT, Long.toString(silent.toMillis()));
@@ -65,7 +65,7 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
         return Optional.of(new Move(
                 Optional.ofNullable(annotations.get(FROM)),
                 cause(annotations.getOrDefault(CAUSE, "")),
-                Duration.ofMillis(millis(annotations.getOrDefault(SILENT, "")))));
+                Optional.ofNullable(annotations.get(SILENT)).map(text -> Duration.ofMillis(millis(text)))));
     }
 
     private static Cause cause(String text) {

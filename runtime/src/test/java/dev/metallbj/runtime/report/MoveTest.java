@@ -12,8 +12,8 @@ class MoveTest {
     @Test
     void annotationsRoundTrip() {
         for (Cause cause : Cause.values()) {
-            Move known = new Move(Optional.of("node-a"), cause, Duration.ofMillis(312));
-            Move unknown = new Move(Optional.empty(), cause, Duration.ZERO);
+            Move known = new Move(Optional.of("node-a"), cause, Optional.of(Duration.ofMillis(312)));
+            Move unknown = new Move(Optional.empty(), cause, Optional.empty());
             assertEquals(Optional.of(known), Move.of(known.annotations()));
             assertEquals(Optional.of(unknown), Move.of(unknown.annotations()));
         }
@@ -23,7 +23,7 @@ class MoveTest {
     void unrelatedAnnotationsAreIgnored() {
         assertEquals(Optional.empty(), Move.of(Map.of("metallb.io/silent-millis", "7")));
         assertEquals(
-                Optional.of(new Move(Optional.empty(), Cause.RULES, Duration.ZERO)),
+                Optional.of(new Move(Optional.empty(), Cause.RULES, Optional.of(Duration.ZERO))),
                 Move.of(Map.of("metallb.io/move-cause", "<b>whim</b>", "metallb.io/silent-millis", "-1")));
     }
 }

@@ -35,6 +35,12 @@ final class FlapTracker {
         }
     }
 
+    /** Returns whether the peer has recently died again after it had rejoined. */
+    synchronized boolean hasDiedRepeatedly(String peer) {
+        Series series = byPeer.get(peer);
+        return series != null && series.deaths > 1;
+    }
+
     /** Returns one problem for each flapping peer. */
     synchronized List<NodeReport.Problem> problems(long now) {
         expire(now);

@@ -32,7 +32,7 @@ public final class GossipReporter {
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     /**
-     * A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps.
+     * A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps from the second death on, so that it ends at once after a single outage.
      */
     private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
 
@@ -57,9 +57,6 @@ public final class GossipReporter {
 
     /** Peers that are dead in gossip but send proof frames, with the monotonic time of the last evidence. */
     private final Map<String, Long> blocked = new ConcurrentHashMap<>();
-
-    /** Those of the {@link #blocked} peers that were lost during an outage of this node's own connection to the API. */
-    private final Set<String> lostInOutage = new HashSet<>();
 
     private final Set<String> standInFor = ConcurrentHashMap.newKeySet();
     private final FlapTracker flaps = new FlapTracker();
@@ -102,11 +99,6 @@ public final class GossipReporter {
         } else if (blocked.remove(peer) != null) {
             schedule();
         }
-    }
-
-    /** Records that the API server responds again. Runs on the reporting thread. */
-    void reconnected() {
-        lostInOutage.addAll(blocked.keySet());
     }
 
     /** Records whether this speaker stands in for a peer. */
@@ -201,15 +193,13 @@ public final class GossipReporter {
         blocked.replaceAll((peer, time) -> deadSince.containsKey(peer) ? now : time);
         blocked.entrySet().removeIf(entry -> {
             Duration hold = group.peers().containsKey(entry.getKey()) ? BLOCKED_HOLD_TIME : NEVER_JOINED_HOLD_TIME;
-            // If the peer returns together with the API server, it was this node's link that had failed.
-            return now - entry.getValue() > hold.toNanos()
-                    || lostInOutage.contains(entry.getKey()) && group.isLive(entry.getKey());
+            return now - entry.getValue() > hold.toNanos();
         });
-        lostInOutage.retainAll(blocked.keySet());
         if (!blocked.isEmpty()) {
             schedule();
         }
         return blocked.keySet().stream()
+                .filter(peer -> !group.isLive(peer) || flaps.hasDiedRepeatedly(peer))
                 .sorted()
                 .map(peer -> new Problem(
                         Severity.ERROR,

@@ -108,7 +108,7 @@ public final class StatusReporter implements AnnouncedServices {
                 version,
                 machine,
                 new OutdatedReportFilter(
-                        this::isApiReachable, machine.timer(), this::reconnected, configuration::node));
+                        this::isApiReachable, machine.timer(), this::restartWriters, configuration::node));
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
@@ -275,11 +275,6 @@ public final class StatusReporter implements AnnouncedServices {
 
     private void send(Runnable batch) {
         requests.execute(batch);
-    }
-
-    private void reconnected() {
-        gossip.ifPresent(GossipReporter::reconnected);
-        restartWriters();
     }
 
     /**

@@ -62,7 +62,8 @@ class HandoverTest {
                 "Normal default/theirs nodeAssigned: announcing from node \"node-1\" with protocol \"layer2\"",
                 bench.events.getLast());
         assertEquals(
-                new Move(Optional.of("node-2"), Move.Cause.FAILOVER, Duration.ofMillis(412)), bench.moves.getLast());
+                new Move(Optional.of("node-2"), Move.Cause.FAILOVER, Optional.of(Duration.ofMillis(412))),
+                bench.moves.getLast());
         assertEquals(Set.of(), bench.gossip.successions);
         assertTrue(bench.scrape().contains("metallb_layer2_failover_duration_seconds_sum 0.412\n"), bench.scrape());
         assertTrue(bench.scrape().contains("metallb_layer2_failover_duration_seconds_bucket{le=\"0.5\"} 1\n"));
@@ -91,7 +92,8 @@ class HandoverTest {
         bench.peer(2).status(Status.LEFT);
         bench.iterate();
         assertTrue(bench.announces(THEIRS));
-        assertEquals(new Move(Optional.of("node-2"), Move.Cause.DRAIN, Duration.ZERO), bench.moves.getLast());
+        assertEquals(
+                new Move(Optional.of("node-2"), Move.Cause.DRAIN, Optional.of(Duration.ZERO)), bench.moves.getLast());
         assertTrue(bench.scrape().contains("metallb_layer2_failover_duration_seconds_count 0\n"));
     }
 

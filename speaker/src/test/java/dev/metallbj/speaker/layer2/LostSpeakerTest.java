@@ -56,6 +56,7 @@ class LostSpeakerTest {
     private Set<String> provesOn = Set.of();
 
     private byte[] secret = bench.gossip.proofKey();
+    private IpAddress senderIp = IpAddress.ofV4(0);
     private int counter;
     private int addressee = ProofFrame.NO_REQUEST;
 
@@ -443,6 +444,23 @@ class LostSpeakerTest {
     }
 
     @Test
+    void aMainLinkWithoutItsAddressIsNoBlockedGossip() {
+        bench.links = new Links(
+                List.of(AnnouncerFixture.withNetworks(bench.links.all().getFirst(), "192.0.2.0/24")),
+                Map.of(AnnouncerFixture.GOSSIP_ADDRESS, "eth0"));
+        IpAddress address = IpAddress.parse("192.0.2.12");
+        bench.cluster.nodes.put("node-2", new NodeView("node-2", Map.of(), false, false, List.of(address)));
+        provesOn = Set.of("eth0");
+        status(Status.DEAD);
+        bench.advance(LASTING_PROOF.plusSeconds(1));
+        assertFalse(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+
+        senderIp = address;
+        bench.advance(LASTING_PROOF);
+        assertTrue(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+    }
+
+    @Test
     void stopsProbingWhenTheNodeRejoins() {
         provesOn = Set.of("eth0");
         status(Status.DEAD);
@@ -577,7 +595,7 @@ class LostSpeakerTest {
         String node = "node-" + sender;
         Mac key = ProofKeys.of(secret);
         return new ProofFrame.Received(
-                proof.sign(node, millis, reach, key), FakeGossip.mac(sender), IpAddress.ofV4(0), interfaceName);
+                proof.sign(node, millis, reach, key), FakeGossip.mac(sender), senderIp, interfaceName);
     }
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {

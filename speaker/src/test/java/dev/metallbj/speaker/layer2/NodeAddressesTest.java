@@ -110,6 +110,11 @@ class NodeAddressesTest {
         bench.advance(Duration.ofMinutes(5));
         assertEquals(1, bench.speakerEvents.size());
         assertTrue(bench.speakerEvents.getFirst().startsWith("GossipAddressGone: "), bench.speakerEvents::toString);
+        assertFalse(bench.speakerEvents.getFirst().contains("delete"), bench.speakerEvents::toString);
+
+        bench.links = new Links(before.all(), Map.of(IpAddress.parse("192.0.2.99"), "eth0"));
+        bench.advance(Duration.ofMinutes(6));
+        assertTrue(bench.speakerEvents.getLast().contains("delete the speaker Pod"), bench.speakerEvents::toString);
     }
 
     private void setNodeAddress(String node, String ip) {

@@ -69,15 +69,16 @@ class GossipReporterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, ALIVE, true", "true, DEAD, true", "true, ALIVE, false"})
-    void aPeerThatReturnsTogetherWithTheApiServerIsNotBlocked(boolean wasOutage, Status status, boolean isBlocked) {
+    @CsvSource({"true, ALIVE, true", "false, DEAD, true", "false, ALIVE, false"})
+    void aPeerThatHasReturnedIsBlockedOnlyIfItKeepsDying(boolean diesAgain, Status status, boolean isBlocked) {
         GossipReporter reporter = newReporter(2);
         setPeer(reporter, Status.DEAD);
         reporter.probed("b", true);
         reporter.report();
 
-        if (wasOutage) {
-            reporter.reconnected();
+        if (diesAgain) {
+            setPeer(reporter, Status.ALIVE);
+            setPeer(reporter, Status.DEAD);
         }
         setPeer(reporter, status);
         reporter.report();

@@ -134,14 +134,14 @@ public final class SlimEvent extends BriefObject implements Namespaced {
     }
 
     /**
-     * A speaker that reaches no other host takes over without knowing of an outage. If it could not reach the API server
+     * A speaker that reaches no other host takes over, and reports an outage of zero. If it could not reach the API server
      * either, it was cut off, and no client has followed it.
      */
     private boolean isFromIsolatedSpeaker() {
         return created.isAfter(time().plus(WRITE_TIME))
                 && Move.of(annotations)
                         .filter(move -> move.cause() == Move.Cause.FAILOVER
-                                && move.silent().isZero())
+                                && move.silent().equals(Optional.of(Duration.ZERO)))
                         .isPresent();
     }
 
@@ -151,7 +151,7 @@ public final class SlimEvent extends BriefObject implements Namespaced {
                         move.from().orElse("").intern(),
                         to,
                         move.cause().name().toLowerCase(Locale.ROOT),
-                        move.silent().toMillis()));
+                        move.silent().map(Duration::toMillis).orElse(0L)));
     }
 
     /** Lists the Events that either component emitted on objects with the Service's name, newest first. Blocks. */

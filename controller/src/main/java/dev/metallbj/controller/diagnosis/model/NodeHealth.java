@@ -64,10 +64,14 @@ public final class NodeHealth {
         snapshot.reports().forEach((reporter, report) -> {
             SpeakerInfo speaker = snapshot.speakers().get(reporter);
             if (speaker != null && speaker.isReady()) {
-                report.deadPeers()
-                        .forEach((node, since) -> deadReports
-                                .computeIfAbsent(node, _ -> new TreeMap<>())
-                                .put(reporter, since));
+                // A speaker without its gossip address loses all peers, so that shows nothing about them.
+                if (report.problems().stream()
+                        .noneMatch(problem -> problem.kind().equals("GossipAddressGone"))) {
+                    report.deadPeers()
+                            .forEach((node, since) -> deadReports
+                                    .computeIfAbsent(node, _ -> new TreeMap<>())
+                                    .put(reporter, since));
+                }
                 report.problems().stream()
                         .filter(problem -> problem.kind().equals("GossipBlocked"))
                         .forEach(problem -> replying.add(problem.subject()));

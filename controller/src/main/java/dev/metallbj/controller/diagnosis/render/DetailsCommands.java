@@ -65,7 +65,7 @@ public final class DetailsCommands {
                 .filter(problem -> !status.has(problem))
                 .limit(MAX_OTHER_PROBLEMS)
                 .toList();
-        details.moves = MoveRow.all(snapshot, events);
+        details.moves = MoveRow.all(diagnosis, events);
         details.addEvents(events);
         details.addFact("IPs", String.join(", ", row.addresses()));
         details.addFact("Ports", String.join(", ", row.ports()));
@@ -146,7 +146,7 @@ public final class DetailsCommands {
         details.remedy =
                 details.problems.isEmpty() ? "" : details.problems.getFirst().remedy();
         details.addEvents(snapshot.onDemand().events());
-        details.moves = MoveRow.all(snapshot, snapshot.onDemand().events()).stream()
+        details.moves = MoveRow.all(diagnosis, snapshot.onDemand().events()).stream()
                 .filter(move -> name.equals(move.to()) || name.equals(move.from()))
                 .toList();
         details.addFact("Node IPs", String.join(", ", row.ips()));

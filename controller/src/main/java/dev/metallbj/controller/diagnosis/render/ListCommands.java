@@ -174,8 +174,9 @@ public final class ListCommands {
     }
 
     /** Lists moves and withdrawals, then the changes of BGP sessions, which belong to no namespace. */
-    public static Response history(ClusterSnapshot snapshot, String namespace) {
-        List<MoveRow> moves = MoveRow.all(snapshot, snapshot.onDemand().events()).stream()
+    public static Response history(Diagnosis diagnosis, String namespace) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        List<MoveRow> moves = MoveRow.all(diagnosis, snapshot.onDemand().events()).stream()
                 .filter(move -> namespace.isEmpty() || move.service().startsWith(namespace + "/"))
                 .toList();
         List<SessionChange> changes = SessionChange.all(snapshot);

@@ -58,7 +58,7 @@ public final class OverviewTracker {
         revision = problems.replace(diagnosis.problems(), revision);
         revision = notes.replace(diagnosis.notes(), revision);
         revision = moves.replace(
-                MoveRow.all(snapshot, snapshot.onDemand().events()).reversed(), revision);
+                MoveRow.all(diagnosis, snapshot.onDemand().events()).reversed(), revision);
         revision = services.replace(Response.mapLazily(diagnosis.services(), ServiceRow::of), revision);
         Summary newSummary = Summary.of(diagnosis);
         List<CheckRow> newChecks = CheckRow.all(diagnosis);

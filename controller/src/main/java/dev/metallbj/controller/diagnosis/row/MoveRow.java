@@ -1,6 +1,6 @@
 package dev.metallbj.controller.diagnosis.row;
 
-import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +19,8 @@ import java.util.Map;
  *     node's speaker had become unreachable.
  * @param to empty unless a node started to announce the Service
  * @param cause {@code withdrawn}, {@code not-announced}, {@code no-bgp-route}, {@code failed}, {@code restored},
- *     {@code ip-changed}, or the cause from the {@code nodeAssigned} Event
+ *     {@code ip-changed}, or the cause from the {@code nodeAssigned} Event. {@code resolved} replaces the cause of an outage
+ *     that has ended without an Event.
  * @param silentMillis how long no node announced the Service before this move; 0 if that is unknown
  * @param text the description of an entry that is not a move
  */
@@ -35,7 +36,7 @@ public record MoveRow(
         String text) {
 
     /** Builds the history from Events. Both the Events and the result are sorted newest first. */
-    public static List<MoveRow> all(ClusterSnapshot snapshot, List<EventInfo> events) {
+    public static List<MoveRow> all(Diagnosis diagnosis, List<EventInfo> events) {
         Map<String, List<EventInfo>> byService = new HashMap<>();
         for (EventInfo event : events.reversed()) {
             byService
@@ -43,7 +44,7 @@ public record MoveRow(
                     .add(event);
         }
         List<MoveRow> rows = new ArrayList<>();
-        byService.values().forEach(own -> rows.addAll(new ServiceHistory(snapshot, own).rows()));
+        byService.values().forEach(own -> rows.addAll(new ServiceHistory(diagnosis, own).rows()));
         rows.sort(Comparator.comparingLong(MoveRow::epochMillis).thenComparing(MoveRow::service));
         return rows.reversed();
     }

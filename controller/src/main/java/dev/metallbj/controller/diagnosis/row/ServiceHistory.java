@@ -1,7 +1,8 @@
 package dev.metallbj.controller.diagnosis.row;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.check.ServiceStatus;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo.NodeChange;
 import dev.metallbj.controller.diagnosis.snapshot.IpChange;
@@ -33,6 +34,7 @@ final class ServiceHistory {
     /** An Event has its node's time, but a Service's creation has that of the API server. */
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofSeconds(10);
 
+    private final Diagnosis diagnosis;
     private final List<EventInfo> events;
     private final boolean mayUseBgp;
     private final List<MoveRow> rows = new ArrayList<>();
@@ -43,20 +45,21 @@ final class ServiceHistory {
     private Instant announcedAt = Instant.MIN;
     /** When the first failure since that announcement began, even if it does not prove an outage. */
     private Optional<Instant> firstFailure = Optional.empty();
-    /** When the first proven outage since that announcement began. */
-    private Optional<Instant> withdrawal = Optional.empty();
+    /** The first Event since that announcement that proves an outage. */
+    private Optional<EventInfo> withdrawal = Optional.empty();
 
     /** Creates the history from the Events of one object, oldest first. */
-    ServiceHistory(ClusterSnapshot snapshot, List<EventInfo> own) {
+    ServiceHistory(Diagnosis diagnosis, List<EventInfo> own) {
+        this.diagnosis = diagnosis;
         events = own.stream()
                 .sorted(Comparator.comparing(ServiceHistory::position))
                 .toList();
-        mayUseBgp = snapshot.bgp().isUsed();
+        mayUseBgp = diagnosis.snapshot().bgp().isUsed();
         addresses = events.stream()
                 .flatMap(event -> IpChange.of(event).stream())
                 .map(IpChange::before)
                 .findFirst()
-                .orElseGet(() -> currentAddresses(snapshot, events.getFirst()));
+                .orElseGet(() -> currentService().map(ServiceInfo::addresses).orElse(List.of()));
     }
 
     /** An IP is assigned before it is announced, but the controller may emit its Event after the speaker's. */
@@ -64,14 +67,15 @@ final class ServiceHistory {
         return event.exactTime().minusSeconds(event.reason().equals(IpChange.REASON) ? 1 : 0);
     }
 
-    /** Returns no IPs if the Event is about a deleted Service, even if another one has its name. */
-    private static List<String> currentAddresses(ClusterSnapshot snapshot, EventInfo event) {
+    /** Returns nothing if the Events are about a deleted Service, even if another one has its name. */
+    private Optional<ServiceInfo> currentService() {
+        EventInfo event = events.getFirst();
         String name = event.object();
         int slash = name.indexOf('/');
-        return snapshot.service(new ServiceKey(name.substring(0, Math.max(slash, 0)), name.substring(slash + 1)))
-                .filter(service -> !event.time().plus(MAX_CLOCK_DIFFERENCE).isBefore(service.created()))
-                .map(ServiceInfo::addresses)
-                .orElse(List.of());
+        return diagnosis
+                .snapshot()
+                .service(new ServiceKey(name.substring(0, Math.max(slash, 0)), name.substring(slash + 1)))
+                .filter(service -> !event.time().plus(MAX_CLOCK_DIFFERENCE).isBefore(service.created()));
     }
 
     /** Returns the entries, oldest first. Call it once. */
@@ -84,7 +88,27 @@ final class ServiceHistory {
                 event.move().ifPresent(move -> addMove(event, move));
             }
         }
+        if (firstFailure.isPresent() && hasEnded(rows.getLast())) {
+            // A node that was only unreachable never stops announcing, so it emits no Event when it returns.
+            MoveRow last = rows.removeLast();
+            add(Instant.ofEpochMilli(last.epochMillis()), last.from(), "", "resolved", 0, last.text());
+        }
         return rows;
+    }
+
+    /** Returns whether the Service is announced now, or its node has returned and failed again. */
+    private boolean hasEnded(MoveRow failure) {
+        boolean isAnnounced = currentService()
+                .flatMap(service -> diagnosis.service(service.key()))
+                .flatMap(ServiceStatus::announcement)
+                .isPresent();
+        boolean hasFailedAgain = failure.cause().equals("failed")
+                && diagnosis
+                        .nodes()
+                        .deadSince(failure.from())
+                        .filter(events.getLast().exactTime().plus(TOLERANCE)::isBefore)
+                        .isPresent();
+        return !failure.cause().equals("no-bgp-route") && (isAnnounced || hasFailedAgain);
     }
 
     private void addIpChange(EventInfo event, IpChange change) {
@@ -104,7 +128,7 @@ final class ServiceHistory {
             add(time, move.from(), move.to(), move.cause(), move.silentMillis(), "");
         } else if (start.filter(announcedAt::isAfter).isPresent()) {
             // The speaker was cut off and missed the last announcement, so it knows only that the outage has ended.
-            addRestoration(time, move.to(), withdrawal);
+            addRestoration(time, move.to(), withdrawal.flatMap(ServiceHistory::measuredStart));
         } else if (start.isPresent()) {
             if (firstFailure.isEmpty() || withdrawal.isEmpty() && followsFailure(start.get())) {
                 // A short or repeated outage has no Event of its own.
@@ -113,7 +137,15 @@ final class ServiceHistory {
             addRestoration(time, move.to(), start);
         } else if (withdrawal.isPresent() && (!node.isEmpty() || !move.cause().equals("new"))) {
             // An earlier occurrence of a repeated Event may have ended the outage sooner.
-            addRestoration(time, move.to(), withdrawal.filter(_ -> !event.isRepeated()));
+            addRestoration(
+                    time,
+                    move.to(),
+                    withdrawal.filter(_ -> !event.isRepeated()).flatMap(ServiceHistory::measuredStart));
+        } else if (firstFailure.isPresent()
+                && move.from().isEmpty()
+                && move.cause().equals("rules")) {
+            // The speaker resumes after it was unreachable, and does not know for how long.
+            addRestoration(time, move.to(), Optional.empty());
         } else {
             // A speaker that resumes an announcement may not have noticed another one in between.
             boolean resumes = move.from().isEmpty() && move.cause().equals("rules") && !node.equals(move.to());
@@ -169,7 +201,7 @@ final class ServiceHistory {
             return;
         }
         node = from;
-        withdrawal = withdrawal.or(() -> Optional.of(start));
+        withdrawal = withdrawal.or(() -> Optional.of(event));
         boolean isNews = !from.isEmpty() && !continues;
         add(time, isNews ? from : "", "", isNews ? "withdrawn" : "not-announced", 0, message);
     }

@@ -73,6 +73,9 @@ function describeMoves(moves) {
     // Beyond a network split, the node may still have served some clients.
     return [[subject, ` presumed down: ${from} or its speaker was unreachable`], "no other node could take over"];
   }
+  if (cause === "resolved") {
+    return [[subject, ` reported down${from && ` on ${from}`}, but recovered`], "duration unknown"];
+  }
   const failure = FAILURES[cause] ?? ` withdrawn${from && ` from ${from}`}`;
   const action = !to ? failure : from && from !== to ? ` moved from ${from} to ${to}` : ` announced by ${to}`;
   const downtime = Math.max(...moves.map(move => move.silentMillis));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.diagnosis.TestCluster;
 import dev.metallbj.controller.diagnosis.row.MoveRow;
-import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.runtime.report.Move;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,14 +53,14 @@ class EventHistoryTest {
     }
 
     private void announce(long millis, String service, String from, String to, Move.Cause cause, long silentMillis) {
-        Move move = new Move(Optional.of(from).filter(node -> !node.isEmpty()), cause, Duration.ofMillis(silentMillis));
+        Move move = new Move(
+                Optional.of(from).filter(node -> !node.isEmpty()), cause, Optional.of(Duration.ofMillis(silentMillis)));
         put(millis, service, "nodeAssigned", "announcing from node \"" + to + "\"", move.annotations());
     }
 
     /** Returns the entries of shop/web as {@code MILLIS FROM>TO CAUSE OUTAGE}, oldest first. */
     private List<String> entries() {
-        ClusterSnapshot snapshot = new TestCluster().diagnose().snapshot();
-        return MoveRow.all(snapshot, history.all()).reversed().stream()
+        return MoveRow.all(new TestCluster().diagnose(), history.all()).reversed().stream()
                 .filter(row -> row.service().equals("shop/web"))
                 .map(row -> "%d %s>%s %s %d"
                         .formatted(
@@ -104,8 +103,7 @@ class EventHistoryTest {
         put(20_000, "web", "announceFailed", NO_ENDPOINTS, Map.of());
         announce(32_000, "web", "", "b", Move.Cause.RULES, 0);
         assertEquals(
-                List.of("0 >a  0", "10000 a>b failover 381", "20000 b> withdrawn 0", "32000 >b restored 12000"),
-                entries());
+                List.of("0 >a  0", "10000 a>b failover 381", "20000 b> withdrawn 0", "32000 >b restored 0"), entries());
     }
 
     @ParameterizedTest
@@ -117,6 +115,14 @@ class EventHistoryTest {
     }
 
     @Test
+    void aLateFailoverWithoutADurationIsShown() {
+        writeDelay = Duration.ofSeconds(30);
+        Move move = new Move(Optional.of("a"), Move.Cause.FAILOVER, Optional.empty());
+        put(500, "web", "nodeAssigned", "announcing from node \"b\"", move.annotations());
+        assertEquals(List.of("500 a>b failover 0"), entries());
+    }
+
+    @Test
     void newServicesDisplaceNeitherAFailoverNorTheEndOfAnOutage() {
         announce(0, "web", "a", "b", Move.Cause.FAILOVER, 381);
         announce(5_000, "web", "", "b", Move.Cause.START, 0);
@@ -125,7 +131,7 @@ class EventHistoryTest {
         for (int i = 0; i < 3_000; i++) {
             announce(30_000 + i, "new-" + i, "", "a", Move.Cause.NEW, 0);
         }
-        assertEquals(List.of("0 a>b failover 381", "10000 b> withdrawn 0", "20000 >b restored 10000"), entries());
+        assertEquals(List.of("0 a>b failover 381", "10000 b> withdrawn 0", "20000 >b restored 0"), entries());
         assertEquals(1_003, history.all().size());
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MoveEventsTest {
     private static final long TOLERANCE_MILLIS = 500;
 
-    private final Script script = new Script("nodes=3 services=0");
+    private Script script = new Script("nodes=3 services=0");
     private final List<String> services = new ArrayList<>();
 
     /** Creates the Service with Pods on these nodes, and has the first one announce it. */
@@ -58,7 +58,9 @@ class MoveEventsTest {
         Move move = lastMove();
         assertEquals(List.of(from, cause), List.of(move.from(), move.cause()));
         long outage = script.recorder().longestOutage();
-        assertTrue(Math.abs(move.silent().toMillis() - outage) <= TOLERANCE_MILLIS, move + " after " + outage + " ms");
+        assertTrue(
+                Math.abs(move.silent().orElseThrow().toMillis() - outage) <= TOLERANCE_MILLIS,
+                move + " after " + outage + " ms");
     }
 
     private void removePodsFor(long millis, String... next) {
@@ -167,12 +169,65 @@ class MoveEventsTest {
         assertLastMove(Optional.of("n1"), cause);
     }
 
+    /** The failed node is still heard, so its successor cannot know when the clients lost it. */
+    @ParameterizedTest
+    @CsvSource({
+        "STORAGE_PORT, CABLE",
+        "SECOND_NIC, DEAD_PORT",
+        "SECOND_NIC SECOND_PORT_ROUTES, CABLE",
+        "SPARE_PORT SLOW_FAILOVER, CABLE"
+    })
+    void aFailoverBesideASecondPortHasNoDuration(String layout, String fault) {
+        script = new Script("nodes=3 services=0 " + layout);
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.begin(fault + " n1 eth0");
+        script.run(10_000, 10);
+        assertEquals(new Move(Optional.of("n1"), Cause.FAILOVER, Optional.empty()), lastMove());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SLOW_FAILOVER, CABLE, true",
+        "IDLE, DEAD_PORT, false",
+        "STORAGE_PORT, CABLE, false",
+        "STORAGE_PORT SLOW_FAILOVER, CABLE, false",
+        "SPARE_PORT, DEAD_PORT, false",
+        "SECOND_NIC, CABLE, false"
+    })
+    void theOnlyNodeWithAPodReportsTheWholeOutageOrNone(String layout, String fault, boolean isKnown) {
+        script = new Script("nodes=3 services=0 " + layout);
+        start(TrafficPolicy.LOCAL, "n1");
+        for (int i = 0; i < 2; i++) {
+            int earlier = script.api().moveEvents(script.cluster().node(1)).size();
+            script.during(14_000, fault + " n1 eth0");
+            script.run(20_000, 10);
+            List<Duration> outages = script.api().moveEvents(script.cluster().node(1)).stream()
+                    .skip(earlier)
+                    .flatMap(move -> move.silent().stream())
+                    .toList();
+            assertTrue(!isKnown || !outages.isEmpty());
+            outages.forEach(outage -> assertEquals(14_000, outage.toMillis(), 2 * TOLERANCE_MILLIS));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CABLE", "DEAD_PORT"})
+    void aMemberThatLosesTheClientsNetworkLeavesTheDurationUnknown(String fault) {
+        script = new Script("nodes=3 services=0 TWO_NETWORKS SLOW_FAILOVER");
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.begin(fault + " n1 eth1");
+        script.run(20_000, 10);
+        assertEquals(
+                List.of(Optional.of("n1"), Optional.empty()),
+                List.of(lastMove().from(), lastMove().silent()));
+    }
+
     @Test
     void aSpeakerThatMayBeCutOffClaimsNoOutage() {
         start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
         script.during(35_000, "DEAD_PORT n3 eth0");
         assertEquals(
-                new Move(Optional.of("n1"), Cause.FAILOVER, Duration.ZERO),
+                new Move(Optional.of("n1"), Cause.FAILOVER, Optional.of(Duration.ZERO)),
                 script.api().moveEvents(script.cluster().node(3)).getLast());
     }
 }

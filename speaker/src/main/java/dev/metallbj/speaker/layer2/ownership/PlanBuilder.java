@@ -49,7 +49,7 @@ final class PlanBuilder {
         }
         if (view.sharedIp().isPresent() && !view.endpoints().anyServing()) {
             foreign.release(service.name);
-            moves.unowned(service, situation.now());
+            moves.unowned(service, situation);
             return new AnnouncementPlan.Withdraw(Decision.Reason.NO_ENDPOINTS.toString());
         }
         Map<IpAddress, Ownership> states = states(service, view);

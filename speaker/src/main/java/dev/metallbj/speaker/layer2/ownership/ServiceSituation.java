@@ -186,7 +186,7 @@ final class ServiceSituation implements Situation {
     }
 
     /** An interface that has just lost carrier keeps its IPs, but must take no others. */
-    private boolean hasJustLostClients() {
+    boolean hasJustLostClients() {
         return !context.usable.equals(context.open) && Collections.disjoint(clientInterfaces(), context.usable.names());
     }
 

@@ -7,6 +7,7 @@ import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
 import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.plan.Origin;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +47,8 @@ final class ServiceState {
     String receiver = "";
     /** When {@link #receiver} stopped replying, while no other node has taken over. */
     long silentSince = NOT_SILENT;
+    /** Whether the clients' outage has begun at {@link #silentSince}, rather than at an unknown time. */
+    boolean isOutageMeasured;
     /** The speaker from which this one would take over; empty if another node would. */
     String predecessor = "";
     /** The speaker that has to keep responding to direct messages; empty if there is none. */
@@ -78,6 +81,11 @@ final class ServiceState {
     /** Returns for how long no node has replied, or 0 if one does or that is not known. */
     long silence(long now) {
         return silentSince == NOT_SILENT ? 0 : Math.max(0, now - silentSince);
+    }
+
+    /** Returns for how long clients have reached no node, if that is known. */
+    Optional<Duration> outage(long now) {
+        return isOutageMeasured ? Optional.of(Duration.ofNanos(silence(now))) : Optional.empty();
     }
 
     boolean isHeld() {

@@ -124,8 +124,12 @@ final class UnannouncedServices {
             failure.reportedAt = now;
             failure.reportedBy = selectReporter(state.order);
             if (failure.reportedBy.equals(node)) {
-                notices.accept(
-                        new Notice.Unannounced(service, view.rankingIp(), message, state.receiver, state.silence(now)));
+                notices.accept(new Notice.Unannounced(
+                        service,
+                        view.rankingIp(),
+                        message,
+                        state.receiver,
+                        state.isOutageMeasured ? state.silence(now) : 0));
             }
         }
     }

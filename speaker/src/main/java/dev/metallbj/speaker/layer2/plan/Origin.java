@@ -1,17 +1,23 @@
 package dev.metallbj.speaker.layer2.plan;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * How a Service came to this node.
  *
  * @param from the previous owner; empty if none is known
- * @param silentNanos how long no node had replied; 0 after a handover, or if it is not known
+ * @param outage how long clients had reached no node; zero after a handover, and empty if it is not known
  */
-public record Origin(String from, Cause cause, long silentNanos) {
+public record Origin(String from, Cause cause, Optional<Duration> outage) {
+    /** The value of {@link #outage} if there was none. */
+    public static final Optional<Duration> NO_OUTAGE = Optional.of(Duration.ZERO);
+
     /** The Service had no previous owner, as far as this speaker knows. */
-    public static final Origin NEW = new Origin("", Cause.NEW, 0);
+    public static final Origin NEW = new Origin("", Cause.NEW, NO_OUTAGE);
 
     /** Returns the origin of a later announcement. It keeps the previous owner, whose status may still exist. */
-    public Origin resumedAfter(long silence) {
+    public Origin resumedAfter(Optional<Duration> silence) {
         return new Origin(from, Cause.RESUMED, silence);
     }
 

@@ -98,12 +98,12 @@ final class LostSpeaker {
     /**
      * Returns whether {@link #isLasting} or {@link #isBlocked} has just become true.
      *
-     * @param isMissed whether its main link is heard only on a second port
+     * @param isMainLinkDown whether its main link is heard only on a second port, or one of the two lacks its address
      */
-    boolean becomesLasting(boolean isMissed, long now) {
+    boolean becomesLasting(boolean isMainLinkDown, long now) {
         boolean wasLasting = isLasting;
         boolean wasBlocked = isBlocked;
-        mainLinkDownAt = isMissed ? now : mainLinkDownAt;
+        mainLinkDownAt = isMainLinkDown ? now : mainLinkDownAt;
         isLasting = isProvenAnywhere() && now - provenSince >= MIN_LASTING;
         isBlocked = isLasting && now - mainLinkDownAt >= MIN_LASTING;
         return isLasting && !wasLasting || isBlocked && !wasBlocked;
@@ -114,7 +114,7 @@ final class LostSpeaker {
         return isLasting;
     }
 
-    /** Like {@link #isLasting}, but the time does not count in which only a second port connected the nodes. */
+    /** Like {@link #isLasting}, but the time does not count in which a main link was down. */
     boolean isBlocked() {
         return isBlocked;
     }

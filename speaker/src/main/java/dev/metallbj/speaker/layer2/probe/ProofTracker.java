@@ -291,13 +291,23 @@ public final class ProofTracker {
         Reach reach = frame.signed().reach();
         boolean reachChanged = !reach.equals(speaker.reach);
         speaker.reach = reach;
-        changed |=
-                (speaker.becomesLasting(mainLink.misses(sender.get()), now) || isProven || viewChanged || reachChanged)
-                        && isDead;
+        changed |= (speaker.becomesLasting(isMainLinkDown(frame, sender.get(), origin), now)
+                        || isProven
+                        || viewChanged
+                        || reachChanged)
+                && isDead;
         if (isDead && content.responds()) {
             speaker.checkForSplit(viewsFollowSides(), now);
         }
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
+    }
+
+    /** A link that has carrier, but still waits for DHCP, passes proofs and no gossip. */
+    private boolean isMainLinkDown(ProofFrame.Received frame, String node, MainLink.Origin origin) {
+        return mainLink.misses(node)
+                || frame.interfaceName().equals(gossipInterface)
+                        && origin != MainLink.Origin.SECOND_PORT
+                        && segments.eitherLacksAddress(node, frame.senderIp(), gossipInterface);
     }
 
     private boolean mayRespond(String interfaceName, Channel channel) {
@@ -319,6 +329,12 @@ public final class ProofTracker {
     public long heardAt(String node) {
         LostSpeaker speaker = lost.get(node);
         return speaker == null ? LostSpeaker.LONG_AGO : speaker.heardAt;
+    }
+
+    /** Returns whether a frame of a lost speaker has arrived since this one began to ask for its proof. */
+    public boolean wasHeardSinceAsked(String node) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.askedAt != LostSpeaker.LONG_AGO && speaker.heardAt >= speaker.askedAt;
     }
 
     /** Returns whether no speaker has responded to the last two requests. */

@@ -251,6 +251,24 @@ public final class Segments {
                 && (!ip.isV4() || ownAddress(interfaceName, ip).isPresent());
     }
 
+    /**
+     * Returns whether this node or the other one has no IPv4 address on the segment of the gossip interface, although its
+     * Node does.
+     *
+     * @param sender the address in the other node's frame; 0.0.0.0 if its interface has none
+     */
+    boolean eitherLacksAddress(String node, IpAddress sender, String gossipInterface) {
+        if (!present.withIpv4().contains(gossipInterface)) {
+            return nodeAddresses(self).stream().limit(1).anyMatch(IpAddress::isV4);
+        }
+        return sender.v4Bits() == 0
+                && nodeAddresses(node).stream()
+                        .limit(1)
+                        .anyMatch(ip -> ip.isV4()
+                                && networks(gossipInterface)
+                                        .anyMatch(network -> network.range().contains(ip)));
+    }
+
     /** Returns a Node's InternalIP addresses. */
     List<IpAddress> nodeAddresses(String node) {
         return nodeAddresses.apply(node);

@@ -12,7 +12,6 @@ import dev.metallbj.speaker.layer2.standin.StandInChange;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.text.EventReason;
 import dev.metallbj.text.SpeakerFact;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +110,7 @@ public final class AnnouncementLog {
         };
         Optional<String> from =
                 Optional.of(origin.from()).filter(name -> !name.isEmpty() && origin.cause() != Origin.Cause.RESUMED);
-        return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
+        return new Move(from, cause, origin.outage());
     }
 
     /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
@@ -157,16 +156,33 @@ public final class AnnouncementLog {
                         + " stop applying in 10 s"));
     }
 
-    /** Reports that the node has lost its gossip address. */
-    public void gossipAddressGone(IpAddress address) {
-        problems.gossipAddressGone(address);
+    /**
+     * Adds the lost gossip address to the speaker's ConfigurationState.
+     *
+     * @param isReplaced whether its interface has got another address
+     */
+    public void beginGossipAddressProblem(IpAddress address, boolean isReplaced) {
+        problems.gossipAddressGone(address, isReplaced);
+    }
+
+    /** Reports there that the address is back, while gossip reconnects. */
+    public void softenGossipAddressProblem(IpAddress address) {
+        problems.gossipAddressReturning(address);
+    }
+
+    /** Removes the lost gossip address from the speaker's ConfigurationState. */
+    public void endGossipAddressProblem(IpAddress address) {
+        problems.gossipAddressBack(address);
+    }
+
+    /** Logs that the node has lost its gossip address, and emits an Event. */
+    public void gossipAddressGone(IpAddress address, boolean isReplaced) {
         String message = "node \""
                 + node
                 + "\" no longer has the address "
                 + address
                 + ", which its speaker uses for gossip (--ml-bindaddr), so the other speakers cannot reach"
-                + " it; if the node has a new address and the speaker does not restart automatically, check the"
-                + " Node's InternalIP and delete this Pod";
+                + " it. " + AnnouncerProblemTracker.gossipAddressRemedy(isReplaced);
         pending.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_GONE)
@@ -176,9 +192,8 @@ public final class AnnouncementLog {
         });
     }
 
-    /** Reports that the node has regained its gossip address. */
+    /** Logs that the node has regained its gossip address. */
     public void gossipAddressBack(IpAddress address) {
-        problems.gossipAddressBack(address);
         pending.add(() -> LOG.atInfo()
                 .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_BACK)
                 .addKeyValue("address", address.toString())

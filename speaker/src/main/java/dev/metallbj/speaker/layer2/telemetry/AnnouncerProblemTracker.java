@@ -117,14 +117,30 @@ final class AnnouncerProblemTracker {
     }
 
     /** Records that the node has lost its gossip address. */
-    void gossipAddressGone(IpAddress address) {
+    void gossipAddressGone(IpAddress address, boolean isReplaced) {
         begin(
                 Severity.ERROR,
                 NO_GOSSIP_ADDRESS,
                 address.toString(),
                 "the node no longer has this address, which its speaker uses for gossip (--ml-bindaddr)",
-                "If the speaker does not restart automatically, check that the Node's InternalIP is current, and delete"
-                        + " the speaker Pod");
+                gossipAddressRemedy(isReplaced));
+    }
+
+    /** A new speaker would get the same address unless the node has another one. */
+    static String gossipAddressRemedy(boolean isReplaced) {
+        return isReplaced
+                ? "If the speaker does not restart automatically, check that the Node's InternalIP is current, and delete"
+                        + " the speaker Pod"
+                : "Check the link and the DHCP lease of the interface. Gossip resumes when the address is back";
+    }
+
+    void gossipAddressReturning(IpAddress address) {
+        begin(
+                Severity.WARNING,
+                NO_GOSSIP_ADDRESS,
+                address.toString(),
+                "the address is back, and gossip is reconnecting",
+                "Wait a few seconds");
     }
 
     void gossipAddressBack(IpAddress address) {
