@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.SegmentPort;
 import dev.metallbj.lab.node.LabNode;
@@ -168,14 +169,47 @@ class MainLinkFailureIT {
                 // Losses that follow each other within the failover time add up.
                 Thread.sleep(Duration.ofSeconds(5));
                 owner.host().unplug();
+                Runnable restoreAddress = i % 2 == 0 ? () -> {} : removeAddress(owner);
                 Thread.sleep(Duration.ofSeconds(2));
                 owner.host().plugIn();
+                Thread.sleep(Duration.ofMillis(300));
+                restoreAddress.run();
                 product.awaitMembers(3);
                 ProductFixture.awaitReplies(Set.of(owner), () -> product.replyingNodes(IP), () -> IP);
             }
 
             assertEquals(moves, countLogEvents("leaderChanged"));
         } finally {
+            restartSpeaker(owner);
+        }
+    }
+
+    /** A driver resets an adapter that has hung. */
+    @Test
+    @Tag("slow")
+    void aLossOfCarrierAfterTheTakeoverReturnsNoIp() throws Exception {
+        LabNode owner = node(SecondPort.NO_ADDRESS);
+        restartSpeaker(owner, "--failover-time=3s");
+        try {
+            announceFrom(owner);
+            SegmentPort mainLink = owner.host().port("eth0");
+            owner.host().port(SparePort.NAME).unplug();
+
+            mainLink.dropFrames();
+            assertTrue(Await.until(TIMEOUT, () -> isClientRedirectedFrom(owner)));
+            mainLink.unplug();
+            mainLink.passFrames();
+            Thread.sleep(Duration.ofSeconds(1));
+            mainLink.plugIn();
+            product.awaitMembers(3);
+
+            assertFalse(
+                    Await.until(
+                            Duration.ofSeconds(3),
+                            () -> product.replyingNodes(IP).contains(owner)),
+                    () -> ProductFixture.log(product.speaker(owner)));
+        } finally {
+            owner.host().plugIn();
             restartSpeaker(owner);
         }
     }
@@ -217,6 +251,17 @@ class MainLinkFailureIT {
         namespace.sysctl("ipv4/conf/eth0/ignore_routes_with_linkdown", isOn ? "1" : "0");
         namespace.sysctl("ipv4/conf/all/arp_ignore", isOn ? "1" : "0");
         namespace.sysctl("ipv4/conf/all/arp_announce", isOn ? "2" : "0");
+    }
+
+    /** Removes the main link's IPv4 address and routes, as a DHCP client does, until the returned action runs. */
+    private static Runnable removeAddress(LabNode node) {
+        Namespace namespace = node.host().namespace();
+        String address = node.host().addresses().v4() + "/24";
+        namespace.ip("addr", "del", address, "dev", "eth0");
+        return () -> {
+            namespace.ip("addr", "add", address, "dev", "eth0");
+            AddressPlan.POOL_PREFIXES.forEach(prefix -> namespace.ip("route", "replace", prefix, "dev", "eth0"));
+        };
     }
 
     private void restartSpeaker(LabNode node, String... flags) {
