@@ -249,8 +249,6 @@ class MainLinkFailureIT {
         String address = node.host().port(SparePort.NAME).addresses().v4() + "/24";
         namespace.ip("addr", isOn ? "add" : "del", address, "dev", SparePort.NAME);
         namespace.sysctl("ipv4/conf/eth0/ignore_routes_with_linkdown", isOn ? "1" : "0");
-        namespace.sysctl("ipv4/conf/all/arp_ignore", isOn ? "1" : "0");
-        namespace.sysctl("ipv4/conf/all/arp_announce", isOn ? "2" : "0");
     }
 
     /** Removes the main link's IPv4 address and routes, as a DHCP client does, until the returned action runs. */
