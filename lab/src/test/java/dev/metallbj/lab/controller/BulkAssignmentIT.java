@@ -91,8 +91,8 @@ class BulkAssignmentIT {
                 "no Service uses the first range",
                 () -> addresses().stream().noneMatch(BulkAssignmentIT::isInFirstRange));
         awaitMarker("203.0.113.63");
-        assertEquals(IN_FIRST_RANGE + 1, statusWrites(before), "status writes after an edit that moves some");
-        assertTrue(Collections.max(eventsPerService().keySet()) <= 3, () -> "Events: " + eventsPerService());
+        assertEquals(2 * IN_FIRST_RANGE + 1, statusWrites(before), "status writes that report the wait, and then move");
+        assertTrue(Collections.max(eventsPerService().keySet()) <= 4, () -> "Events: " + eventsPerService());
     }
 
     /**

@@ -288,7 +288,7 @@ class FaultsIT {
                 views.assertText(
                         "doctor?",
                         1,
-                        "assign no IPs: IPAddressPool metallb-system/apps",
+                        "can delay new Services: IPAddressPool metallb-system/apps",
                         "correct pool \"apps\", from which no Service has an IP",
                         "Do not delete pool \"main\"");
                 assertEquals(

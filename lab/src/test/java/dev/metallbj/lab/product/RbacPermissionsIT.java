@@ -127,9 +127,12 @@ class RbacPermissionsIT {
         // A repeated Event is patched to increase its count.
         for (int i = 0; i < 2; i++) {
             requestIp("192.0.2.99");
-            await("no address", () -> status().isEmpty());
+            await("the request is rejected", () -> assignedReason().equals("NotAllowed"));
+            lab.endpoints().setReady("default", "web", List.of());
+            await("no status", () -> count("ServiceL2Status") == 0);
             requestIp("192.0.2.15");
-            await("an address again", () -> !status().isEmpty());
+            await("the request is met", () -> assignedReason().equals("Assigned"));
+            lab.endpoints().setReady("default", "web", lab.nodes());
             await("a status again", () -> count("ServiceL2Status") == 1);
         }
         // Applying a pool directly calls the webhook and updates the pool's status.
@@ -373,6 +376,22 @@ class RbacPermissionsIT {
 
     private void apply(String yaml) {
         lab.apiServer().manifests().applyText(yaml, "default", Map.of());
+    }
+
+    private String assignedReason() {
+        return lab
+                .kubernetes()
+                .services()
+                .inNamespace("default")
+                .withName("web")
+                .require()
+                .getStatus()
+                .getConditions()
+                .stream()
+                .filter(condition -> condition.getType().equals("metallb.io/Assigned"))
+                .findFirst()
+                .orElseThrow()
+                .getReason();
     }
 
     private String status() {
