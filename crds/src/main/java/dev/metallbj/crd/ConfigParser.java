@@ -100,8 +100,8 @@ public final class ConfigParser {
     }
 
     /**
-     * Returns the pools that {@link #parseAssignable} omits, by name. A malformed pool that is new and reserved for no
-     * Service is left out, because no Service can depend on it yet.
+     * Returns the pools that {@link #parseAssignable} omits, by name. A new pool without a valid entry is left out
+     * unless it is reserved, because no Service can depend on it yet.
      */
     public static List<InvalidPool> parseInvalid(Collection<IPAddressPool> pools) {
         record Read(IPAddressPool resource, PoolReader reader, Pool pool, int problems) {}
@@ -117,7 +117,9 @@ public final class ConfigParser {
         for (Read read : all) {
             boolean overlaps = overlapping.contains(read.resource().describe());
             boolean wasEdited = requireNonNullElse(read.resource().getMetadata().getGeneration(), 1L) > 1;
-            boolean isNeeded = wasEdited || read.pool().serviceAllocation().isPresent();
+            boolean isNeeded = wasEdited
+                    || !read.pool().ranges().isEmpty()
+                    || read.pool().serviceAllocation().isPresent();
             if (read.problems() > 0 ? isNeeded : overlaps) {
                 boolean assigns = !overlaps
                         && !read.pool().ranges().isEmpty()

@@ -9,7 +9,9 @@ import dev.metallbj.config.LabelSelector.Requirement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -59,6 +61,7 @@ public final class SelectorReader {
                 all.add(Requirement.ofLabel(label.getKey(), label.getValue()));
             } catch (InvalidTextException e) {
                 problems.add(e, field + ".matchLabels", label.getKey() + ": " + label.getValue());
+                all.add(hasLabel(label.getKey()));
             }
         }
         List<Requirement> expressions =
@@ -83,8 +86,16 @@ public final class SelectorReader {
                 read.add(requirement);
             } catch (InvalidTextException e) {
                 problems.add(e, place, text);
+                if (!expression.operator().toLowerCase(Locale.ROOT).contains("not")) {
+                    read.add(hasLabel(expression.key()));
+                }
             }
         }
         return read;
+    }
+
+    /** Stands for a malformed requirement, so that an invalid pool delays only the Services that it may be meant for. */
+    private static Requirement hasLabel(String key) {
+        return new Requirement(key, LabelSelector.Operator.EXISTS, Set.of());
     }
 }

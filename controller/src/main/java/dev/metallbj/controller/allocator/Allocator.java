@@ -90,7 +90,7 @@ public final class Allocator {
 
     /** Compares the API server's certificate with the Services' IPs. Call this once all Services are recorded. */
     public void checkCertificate() {
-        skipped.checkCertificate(uses.keySet());
+        skipped.checkCertificate(uses.keySet(), address -> pools.rangeOf(address) != null);
     }
 
     /**

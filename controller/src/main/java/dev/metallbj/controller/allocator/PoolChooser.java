@@ -134,7 +134,10 @@ final class PoolChooser {
             return ordinary;
         }
         IpAddress first = ranges.lastResort(_ -> true);
-        return first == null || ranges.holdsOnly(skipped::contains)
+        InvalidPool invalid = ranges.pool().invalid();
+        boolean mayHoldMore =
+                first != null && invalid != null && invalid.malformedFamilies().contains(first.family());
+        return first == null || !mayHoldMore && ranges.holdsOnly(skipped::contains)
                 ? first
                 : ranges.lastResort(skipped::isFormerServiceIp);
     }

@@ -1,13 +1,13 @@
 package dev.metallbj.controller.allocator;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * Tracks the IPs that something other than a managed Service uses. A Service gets one only if it requests it, or if its
@@ -41,16 +41,19 @@ public final class SkippedAddresses {
     }
 
     /**
-     * Decides whether the certificate lists the IPs of ordinary Services, as on Talos with IPVS. The Service that exposes
-     * the API server explains only one IP of each family.
+     * Checks whether the certificate lists the IPs of ordinary Services, as on Talos with IPVS. For each family, a
+     * Service that exposes the API server explains one assigned IP, and the control plane one more.
      *
      * @param assigned the IPs that Services have
      */
-    void checkCertificate(Set<IpAddress> assigned) {
-        Map<?, Long> byFamily = owned.apiServer().stream()
-                .filter(address -> assigned.contains(address) && !hasOtherOwner(address))
-                .collect(Collectors.groupingBy(IpAddress::family, Collectors.counting()));
-        certificateListsServices = byFamily.values().stream().anyMatch(count -> count > 1);
+    void checkCertificate(Set<IpAddress> assigned, Predicate<IpAddress> isInPool) {
+        for (IpFamily family : IpFamily.values()) {
+            List<IpAddress> listed = owned.apiServer().stream()
+                    .filter(address -> address.family() == family && isInPool.test(address) && !hasOtherOwner(address))
+                    .toList();
+            long held = listed.stream().filter(assigned::contains).count();
+            certificateListsServices |= held > 1 || held == 1 && listed.size() > 2;
+        }
     }
 
     /** Returns whether the IP is probably only in the certificate because a Service has had it. */

@@ -57,7 +57,7 @@ final class SpeakerStateWatch implements AutoCloseable {
         permissions.whenGranted(
                 states,
                 "home nodes are not updated when other nodes take over their IPs, and gateways are not skipped",
-                watch::start);
+                () -> watch.start(this::publishGateways));
     }
 
     ObjectCache<ConfigurationState> cache() {
@@ -93,9 +93,14 @@ final class SpeakerStateWatch implements AutoCloseable {
                 : NodeReport.gatewaysOf(change.object().getStatus());
         if (!reported.equals(gateways.getOrDefault(object, Set.of()))) {
             gateways.compute(object, (_, _) -> reported.isEmpty() ? null : reported);
-            gatewayListener.accept(
-                    gateways.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+            if (cache.synced()) {
+                publishGateways();
+            }
         }
+    }
+
+    private void publishGateways() {
+        gatewayListener.accept(gateways.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
     }
 
     private static String message(ConfigurationState state) {

@@ -47,7 +47,8 @@ public final class SpeakerWatch implements AutoCloseable {
      *
      * @param onChange receives each node whose speaker's readiness or report changed; runs on the client's thread and
      *     must not block
-     * @param onGateways receives the default gateways of all nodes whenever they change, on the same thread
+     * @param onGateways receives the default gateways of all nodes once they are listed and whenever they change, on
+     *     the same thread
      */
     public void start(WatchPermissions permissions, Consumer<String> onChange, Consumer<Set<IpAddress>> onGateways) {
         listener = onChange;

@@ -74,6 +74,9 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /** How long a new leader waits for the speaker caches. Without them, it only chooses no home nodes. */
     private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(1);
 
+    /** How long it waits for the list of the speakers' reports, whose CRD or RBAC permission may be missing. */
+    private static final Duration GATEWAYS_TIMEOUT = Duration.ofSeconds(5);
+
     /** The buckets range from one Service in a small cluster to a first pass over 10,000 Services. */
     private static final List<Duration> RECONCILE_DURATION_BUCKETS = List.of(
             Duration.ofMillis(1),
@@ -108,6 +111,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private Optional<PoolConfiguration> pools = Optional.empty();
     private OwnedAddresses owned = OwnedAddresses.NONE;
     private boolean hasNodes;
+    private boolean hasGateways;
     private Optional<AssignmentLoop> loop = Optional.empty();
     private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
     private AssignmentReporter reporter;
@@ -223,8 +227,9 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     public void onTermStarted(Term term, Optional<String> lastWrite) {
         long started = System.nanoTime();
         mayHaveLateWrites = term.followsUnreleasedLease();
-        // Without the Nodes, a Service could get a node's address.
+        // Without the Nodes and the stored reports, a Service could get the address of a node or a gateway.
         BooleanSupplier canPlace = () -> (hasNodes || areNodesForbidden.getAsBoolean())
+                && (hasGateways || System.nanoTime() - started > GATEWAYS_TIMEOUT.toNanos())
                 && (speakers.announcers().isPresent() || System.nanoTime() - started > PLACEMENT_TIMEOUT.toNanos());
         CacheCatchUp catchUp = new CacheCatchUp(thread, requests, () -> term.isOver() || requests.isShutdown(), () -> {
             BooleanSupplier hasPools = configuration.listStored(term);
@@ -301,7 +306,10 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     /** Sets the default gateways of the nodes. Any thread; returns at once. */
     public void gateways(Set<IpAddress> addresses) {
-        thread.execute(() -> setOwned(owned.withGateways(addresses)));
+        thread.execute(() -> {
+            hasGateways = true;
+            setOwned(owned.withGateways(addresses));
+        });
     }
 
     private void setOwned(OwnedAddresses next) {

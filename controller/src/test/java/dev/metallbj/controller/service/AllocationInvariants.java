@@ -188,7 +188,7 @@ final class AllocationInvariants {
         services.values().forEach(this::recordCauses);
     }
 
-    /** A pool assigns from its valid entries if it is reserved or was edited, and has no other fault. */
+    /** A pool assigns from its valid entries if it has no other fault. */
     private static List<Pool> withoutMalformedEntries(IPAddressPool pool) {
         IPAddressPool.Spec spec = pool.getSpec();
         String name = pool.getMetadata().getName();
@@ -199,8 +199,7 @@ final class AllocationInvariants {
         IPAddressPool rest = TestPools.pool(
                 name,
                 new IPAddressPool.Spec(entries, spec.autoAssign(), spec.avoidBuggyIPs(), spec.serviceAllocation()));
-        return (pool.getMetadata().getGeneration() > 1 || spec.serviceAllocation() != null)
-                        && ConfigParser.parse(List.of(), rest) instanceof ParsedConfig.Valid valid
+        return ConfigParser.parse(List.of(), rest) instanceof ParsedConfig.Valid valid
                 ? valid.config().pools()
                 : List.of();
     }

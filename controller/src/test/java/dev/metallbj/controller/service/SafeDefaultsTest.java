@@ -14,6 +14,7 @@ import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.crd.Selector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,12 @@ class SafeDefaultsTest {
         }
 
         @Test
+        void aNewPoolAssignsFromItsValidEntriesToo() {
+            cluster.setPools(pool("lan", "192.0.2.0/28", "192.0.2.200"), PUBLIC);
+            assertEquals(List.of("192.0.2.0"), cluster.apply(web));
+        }
+
+        @Test
         void aServiceWaitsForItsOverlappedPool() {
             cluster.setPools(internal("192.0.2.0/28"), pool("new", "192.0.2.8/29"), PUBLIC);
             cluster.restart();
@@ -84,7 +91,7 @@ class SafeDefaultsTest {
         }
 
         @ParameterizedTest
-        @ValueSource(strings = {"other namespace", "other family", "on request", "later", "new", "full"})
+        @ValueSource(strings = {"other namespace", "other family", "on request", "later", "new", "selector", "full"})
         void aPoolThatTheServiceWouldNotUseDoesNotDelayIt(String kind) {
             cluster.setPools(
                     internal("192.0.2.1/32"),
@@ -98,6 +105,17 @@ class SafeDefaultsTest {
                 case "on request" -> cluster.applyPool(onlyOnRequest("manual", "192.0.2.9"));
                 case "later" -> cluster.applyPool(pool("spare", "192.0.2.17"));
                 case "new" -> cluster.applyPool(pool("draft", "198.51.100.1"));
+                case "selector" ->
+                    cluster.applyPool(pinned(
+                            "bank",
+                            new IPAddressPool.ServiceAllocation(
+                                    0L,
+                                    List.of(),
+                                    List.of(),
+                                    List.of(new Selector(
+                                            Map.of(),
+                                            List.of(new Selector.Expression("team", "in", List.of("bank")))))),
+                            "198.51.100.0/28"));
                 default -> cluster.applyPool(onlyOnRequest("copy", "192.0.2.1/32"));
             }
             assertEquals(List.of("203.0.113.0"), cluster.apply(web));
@@ -141,6 +159,13 @@ class SafeDefaultsTest {
         }
 
         @Test
+        void aPoolWithAMalformedEntryMayHoldSomethingElse() {
+            cluster.setOwnedAddresses(ownedBy("node", SKIPPED));
+            cluster.setPools(pool("first", SKIPPED + "/32", "192.0.2.20-192.0.2.300"));
+            assertEquals(List.of(), cluster.apply(web));
+        }
+
+        @Test
         void theAddressOfADeletedNodeGoesToAWaitingService() {
             cluster.setOwnedAddresses(ownedBy("node", SKIPPED));
             cluster.setPools(FIRST);
@@ -159,6 +184,7 @@ class SafeDefaultsTest {
             cluster.setOwnedAddresses(ownedBy("certificate", "192.0.2.1", "192.0.2.2", "192.0.2.3"));
             assertEquals(List.of("192.0.2.4"), cluster.apply(other));
             cluster.delete(svc("a").key());
+            cluster.delete(svc("b").key());
             if (restarts) {
                 cluster.restart();
             }
@@ -282,6 +308,17 @@ class SafeDefaultsTest {
             for (int i = 0; i < count; i++) {
                 assertEquals(List.of("192.0.2." + ((i + 1) % count + 1)), cluster.ips(ring.get(i)));
             }
+        }
+
+        @Test
+        void aMistakeDoesNotEndTheWaitForANewSharingKey() {
+            cluster.setPools(pool("lan", "192.0.2.1/32"));
+            cluster.apply(web.annotated(Map.of(Step.SHARING_KEY, "old")));
+            cluster.apply(other.port(25).annotated(Map.of(Step.SHARING_KEY, "old")));
+            cluster.apply(web.annotated(Map.of(Step.SHARING_KEY, "new")).requests("198.51.100.9"));
+            cluster.apply(other.annotated(Map.of(Step.SHARING_KEY, "new")));
+            cluster.settle();
+            assertEquals(List.of("192.0.2.1"), cluster.ips(web));
         }
 
         @Test

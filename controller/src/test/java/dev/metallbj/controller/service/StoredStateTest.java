@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.crd.IPAddressPool;
@@ -123,7 +122,6 @@ class StoredStateTest {
     void ipsThatDifferEachTimeAreCorrectedTwentyTimes() {
         cluster.setPools(ALPHA);
         ServiceKey web = create("web", Map.of());
-        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         services.takeWrites();
         for (int i = 0; i < 30; i++) {
             services.setIps(web, List.of("2001:db8::" + (i + 1)));

@@ -34,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Plans one Service once: which IPs it keeps and gets, what to write, and which Events to emit. */
 final class PlanningPass {
@@ -157,12 +158,13 @@ final class PlanningPass {
 
     private Plan converge(ClusterFamilies.Known known, List<IpAddress> current) {
         Families families = known.families();
-        Optional<Waiting> sharingGrace = gracePeriodForSharedIp(current.stream()
-                .filter(address -> families.wants(address.family()))
-                .toList());
-        if (sharingGrace.isPresent()) {
-            allocator.unassign(key);
-            return builder.plan(Optional.empty(), sharingGrace);
+        List<IpAddress> usable = usable(current, families);
+        Optional<Plan> delayed = allocator
+                .allowedPoolOf(request, usable)
+                .filter(pool -> requestsNothingElse(usable, pool))
+                .flatMap(_ -> waitForSharing(usable, List.of()));
+        if (delayed.isPresent()) {
+            return delayed.get();
         }
         RequestedAddresses requested = RequestedAddresses.of(service);
         Optional<Allocation> keptAll = current.isEmpty() || !known.allow(current)
@@ -177,7 +179,8 @@ final class PlanningPass {
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         return switch (requested) {
             case Invalid(String problem) ->
-                waitForPool(List.of()).orElseGet(() -> keepAfterInvalidRequest(keep(current, families), problem));
+                waitDespiteRequest(List.of(), families, current)
+                        .orElseGet(() -> keepAfterInvalidRequest(keep(current, families), problem));
             case Specific _, None _
             when kept.isPresent() && satisfiesRequest(kept.get(), requested, families) ->
                 addSecondFamily(sortForStatus(kept.get(), requested), families, current);
@@ -271,14 +274,24 @@ final class PlanningPass {
         OptionalLong end = ReassignmentGracePeriod.latest(left.stream()
                 .map(address -> isInPool(address)
                         ? period.endForMovedIp(address, own, now)
-                        : period.endForMissingPool(address, own, !allocator.hasPool(own), now)));
+                        : period.endForMissingPool(address, own, !allocator.hasPool(own), mayBeOurs(address), now)));
         return waitUntil(requested, end).map(waiting -> {
             cancelUnwrittenAssignment();
-            Optional<Waiting> unreported = waitUntil(requested, period.reportTime(end.getAsLong(), now));
+            Optional<Waiting> unreported = left.stream().anyMatch(period::isKnown)
+                    ? waitUntil(requested, period.reportTime(end.getAsLong(), now))
+                    : Optional.of(waiting);
             return unreported.isPresent()
                     ? builder.plan(Optional.empty(), unreported)
                     : builder.delayed(waiting, PlanMessages.leftPool(left));
         });
+    }
+
+    /** Returns false if the history shows that another client has written this IP. */
+    private boolean mayBeOurs(IpAddress address) {
+        return service.state()
+                .history()
+                .map(history -> List.of(history.split(",")).contains(address.toString()))
+                .orElse(true);
     }
 
     private String ownPool() {
@@ -306,20 +319,34 @@ final class PlanningPass {
                 && RequestedAddresses.of(service) instanceof None;
     }
 
-    /** Starts a grace period if the Services that share the IP may just be edited one after another. */
-    private Optional<Waiting> gracePeriodForSharedIp(List<IpAddress> current) {
+    /** Keeps the IPs for a grace period if the Services that share them may just be edited one after another. */
+    private Optional<Plan> waitForSharing(List<IpAddress> current, List<IpAddress> requested) {
         if (grace.isEmpty()
                 || allocator.mayShare(request, current)
                 || !allocator.couldShareWithSameKey(request, current)
-                || allocator
-                        .allowedPoolOf(request, current)
-                        .filter(pool -> requestsNothingElse(current, pool))
-                        .isEmpty()) {
+                || allocator.allowedPoolOf(request, current).isEmpty()) {
             return Optional.empty();
         }
+        List<IpAddress> awaited =
+                Stream.concat(current.stream(), requested.stream()).distinct().toList();
         return waitUntil(
-                current,
-                grace.get().gracePeriod().endForSharing(key, grace.get().now()));
+                        awaited,
+                        grace.get().gracePeriod().endForSharing(key, grace.get().now()))
+                .map(waiting -> {
+                    allocator.unassign(key);
+                    return builder.plan(Optional.empty(), Optional.of(waiting));
+                });
+    }
+
+    /** A request that cannot be met ends no grace period. */
+    private Optional<Plan> waitDespiteRequest(List<IpAddress> requested, Families families, List<IpAddress> current) {
+        return waitForPool(requested).or(() -> waitForSharing(usable(current, families), requested));
+    }
+
+    private static List<IpAddress> usable(List<IpAddress> addresses, Families families) {
+        return addresses.stream()
+                .filter(address -> families.wants(address.family()))
+                .toList();
     }
 
     private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {
@@ -401,7 +428,7 @@ final class PlanningPass {
     /** Handles a request that cannot be met. The Service keeps its IPs until it can be, as far as the pools allow. */
     private Plan rejectRequest(
             Waiting waiting, String problem, List<IpAddress> requested, Families families, List<IpAddress> current) {
-        Optional<Plan> delayed = waitForPool(requested);
+        Optional<Plan> delayed = waitDespiteRequest(requested, families, current);
         if (delayed.isPresent()) {
             return delayed.get();
         }

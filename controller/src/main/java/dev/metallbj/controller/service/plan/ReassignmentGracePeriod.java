@@ -64,8 +64,10 @@ final class ReassignmentGracePeriod {
      *
      * @param ownPool the name of the pool that assigned the IP
      * @param mayBeDeleted whether that pool may have been deleted before this controller saw it
+     * @param mayBeRemoved whether the IP may have been removed from that pool before then
      */
-    OptionalLong endForMissingPool(IpAddress address, String ownPool, boolean mayBeDeleted, long now) {
+    OptionalLong endForMissingPool(
+            IpAddress address, String ownPool, boolean mayBeDeleted, boolean mayBeRemoved, long now) {
         // Admission webhooks can delay the second step of a rename in the chart values for any time. But if the
         // Service's pool exists and is not from the values, a user has removed the IP from it.
         boolean followsValues =
@@ -73,10 +75,15 @@ final class ReassignmentGracePeriod {
         if (followsValues && expected.stream().anyMatch(pool -> pool.contains(address))) {
             return until(now - Math.floorMod(now, RESOLUTION_NANOS), limit.plusNanos(RESOLUTION_NANOS), now);
         }
-        // The IP may also have left its pool just before this controller started.
-        return latest(Stream.of(
-                endOfLastRemoval(pool -> pool.contains(address), now),
-                until(started, mayBeDeleted ? limit : forRemovedRange(limit), now)));
+        Duration afterStart = mayBeDeleted ? limit : mayBeRemoved ? forRemovedRange(limit) : Duration.ZERO;
+        return latest(
+                Stream.of(endOfLastRemoval(pool -> pool.contains(address), now), until(started, afterStart, now)));
+    }
+
+    /** Returns whether a recent pool had this IP, or the chart values have it. Otherwise, it may be another controller's. */
+    boolean isKnown(IpAddress address) {
+        return Stream.concat(removals.stream().map(Removal::pool), expected.stream())
+                .anyMatch(pool -> pool.contains(address));
     }
 
     /** Returns until when a Service keeps an IP that has moved from its own pool to another; empty if it has not. */
