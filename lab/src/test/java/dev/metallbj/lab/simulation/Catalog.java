@@ -20,6 +20,7 @@ final class Catalog {
             "nodes=3 services=3 TWO_NETWORKS; 15..17 CABLE n1 eth1; 20..22 CABLE n1 eth1; 25..27 CABLE n1 eth1;"
                     + " 30..32 CABLE n1 eth1",
             "nodes=3; 15..70 KILL_ALL n1",
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS IDLE HALF_VIRTUAL; 15..27 MUTE n1 eth0",
             "nodes=4 local=4 TWO_NETWORKS FEW_PODS IDLE; 15..27 SWITCH_STALL eth0; 23..35 SWITCH_OFF eth1",
             "nodes=3 services=12 FEW_PODS IDLE; 15..110 API_BLOCKED n1; 20..21 ROLLOUT",
             "nodes=3 services=12 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT",
@@ -178,7 +179,10 @@ final class Catalog {
 
     /** Every fault of n1 that interrupts gossip, but leaves the clients' network alone. */
     private static List<Plan> stalls() {
-        return singleFaults(STALL).stream().filter(MoveLimit::isStall).toList();
+        return Stream.of(SINGLE_LAYOUTS, VIRTUAL_LAYOUTS)
+                .flatMap(layouts -> singleFaults(layouts, STALL).stream())
+                .filter(MoveLimit::isStall)
+                .toList();
     }
 
     /** Every fault of n1 that stops its kubelet's heartbeats, or those of the other nodes. */

@@ -74,6 +74,11 @@ public final class FailoverTime {
                 : Optional.of(Duration.ofMillis(Math.clamp(millis, MIN.toMillis(), MAX.toMillis())));
     }
 
+    /** Returns the failover time of another node, which may differ from this node's. */
+    public static Duration of(GroupSnapshot group, String node) {
+        return group.meta(node).flatMap(FailoverTime::of).orElse(DEFAULT);
+    }
+
     /** Shortens a detection timer, if the configured failover time is below the default. */
     public static Duration scale(Duration timer, Duration configured) {
         return timer.multipliedBy(Math.min(configured.toMillis(), DEFAULT.toMillis()) - TAKEOVER_MILLIS)
@@ -135,7 +140,7 @@ public final class FailoverTime {
             if (group.isLive(node)) {
                 Duration silence = Duration.ofNanos(now - Objects.requireNonNull(silentSince.remove(node)));
                 // A node with a long round trip is never silent for long, but has still exceeded its failover time.
-                Duration exceeded = group.meta(node).flatMap(FailoverTime::of).orElse(DEFAULT);
+                Duration exceeded = of(group, node);
                 out.accept(node, new SilenceReport(Collections.max(List.of(silence, exceeded)), true));
             }
         }

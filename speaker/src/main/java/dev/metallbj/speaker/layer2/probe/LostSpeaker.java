@@ -147,14 +147,16 @@ final class LostSpeaker {
      * split, this side follows at once, so that both rank the sides alike.
      *
      * @param viewsFollowSides whether the views differ exactly where gossip fails
+     * @param waited how much longer than usual gossip has waited for the speaker, which counts towards the delay
      */
-    void checkForSplit(boolean viewsFollowSides, long now) {
+    void checkForSplit(boolean viewsFollowSides, Duration waited, long now) {
         boolean passesArp = validUntil.containsKey(MAIN_LINK);
         if (passesArp && view == ApiView.SAME) {
             return;
         }
         long since = passesArp ? Math.max(provenSince, lag.orElseThrow().since) : provenSince;
-        if (now - since >= SPLIT_DELAY && (!passesArp || viewsFollowSides) || reach.side() != Side.CONNECTED) {
+        long delay = Math.max(SPLIT_DELAY - waited.toNanos(), MIN_LASTING);
+        if (now - since >= delay && (!passesArp || viewsFollowSides) || reach.side() != Side.CONNECTED) {
             splitSeenAt = now;
         }
     }

@@ -297,7 +297,8 @@ public final class ProofTracker {
                         || reachChanged)
                 && isDead;
         if (isDead && content.responds()) {
-            speaker.checkForSplit(viewsFollowSides(), now);
+            Duration failoverTime = FailoverTime.of(segments.group(), sender.get());
+            speaker.checkForSplit(viewsFollowSides(), FailoverTime.excess(failoverTime), now);
         }
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
     }

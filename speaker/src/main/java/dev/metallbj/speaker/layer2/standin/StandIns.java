@@ -162,15 +162,10 @@ public final class StandIns {
 
     /** Returns the check of the node's kernel, and starts one if necessary. */
     private NodeCheck checkKernel(String name, AbsentNode node, long now) {
-        NodeCheck check = node.kernel.orElseGet(
-                () -> NodeCheck.ofKernel(failoverTime(name), () -> gossip.isKernelCheckQueued(name), now));
+        NodeCheck check = node.kernel.orElseGet(() -> NodeCheck.ofKernel(
+                FailoverTime.of(segments.group(), name), () -> gossip.isKernelCheckQueued(name), now));
         node.kernel = Optional.of(check);
         return check;
-    }
-
-    /** Returns the time that the node's speaker has asked for, which may differ from this speaker's. */
-    private Duration failoverTime(String name) {
-        return segments.group().meta(name).flatMap(FailoverTime::of).orElse(FailoverTime.DEFAULT);
     }
 
     private void removeReturned(long now) {
@@ -293,7 +288,7 @@ public final class StandIns {
         inSubnet.or(() -> segments.addressWithoutSubnet(name, interfaceName))
                 .ifPresent(address -> node.interfaces.put(
                         new Target(address, interfaceName),
-                        NodeCheck.ofInterface(failoverTime(name), inSubnet.isPresent(), now)));
+                        NodeCheck.ofInterface(FailoverTime.of(segments.group(), name), inSubnet.isPresent(), now)));
     }
 
     /** Records a request to which this stand-in has not replied. If clients depend on the interface, it is checked. */
