@@ -5,6 +5,7 @@ import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.Flag;
+import dev.metallbj.runtime.cli.IgnoredFlag;
 import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.cli.ValueType;
 import java.time.Duration;
@@ -162,10 +163,12 @@ final class ControllerFlags {
                 LEASE_DURATION,
                 LEASE_RENEW_DEADLINE,
                 LEASE_RETRY_PERIOD));
+        List<IgnoredFlag> ignored = new ArrayList<>(CommonFlags.IGNORED);
+        ignored.add(new IgnoredFlag("host", false, "the controller listens on all addresses of its Pod"));
         return new CommandLine(
                 "metallb-controller",
                 "Assigns addresses from IPAddressPools to Services of type LoadBalancer.",
                 flags,
-                CommonFlags.IGNORED);
+                ignored);
     }
 }

@@ -60,7 +60,11 @@ class DocumentsTest {
         String wanted = replace(page, "flags common", common);
         wanted = replace(wanted, "flags controller", withoutRows(flags(controller), common));
         wanted = replace(wanted, "flags speaker", withoutRows(flags(speaker), common));
-        assertEquals(ignored(controller), ignored(speaker));
+        assertEquals(
+                ignored(controller).stream()
+                        .filter(row -> !row.startsWith("| `--host`"))
+                        .toList(),
+                ignored(speaker));
         wanted = replace(wanted, "flags ignored", ignored(controller));
         if (Boolean.getBoolean("docs.update")) {
             Files.writeString(file, wanted);

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
@@ -22,6 +23,7 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
 import dev.metallbj.speaker.address.AddressChangeDetector;
+import dev.metallbj.speaker.address.MetricsAddresses;
 import dev.metallbj.speaker.address.NodeAddressReader;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.cluster.ClusterCaches;
@@ -288,14 +290,18 @@ public final class Speaker {
                 address,
                 new AddressChangeDetector.Sources(
                         () -> links.links().local(),
-                        () -> cluster.ownContainers().stream()
-                                .anyMatch(container -> container.readsFromStatus(flag.name(), flag.environment())),
+                        () -> isFromKubelet(flag),
                         () -> cluster.speakerPods().stream()
                                 .anyMatch(pod -> !pod.node().equals(node)),
                         () -> NodeAddressReader.readFromNode(client, node),
                         () -> NodeAddressReader.readFromPod(client, namespace, flags.get(CommonFlags.POD_NAME))),
                 WorkThreads.scheduledOnDemand("node-address"),
                 current -> restart(address, current));
+    }
+
+    private boolean isFromKubelet(Flag<?> flag) {
+        return cluster.ownContainers().stream()
+                .anyMatch(container -> container.readsFromStatus(flag.name(), flag.environment()));
     }
 
     /** Stops in order. The kubelet then starts the container with the new address, and lists that for the peers. */
@@ -332,7 +338,11 @@ public final class Speaker {
     private void start() throws UsageException, StartupException {
         // Listeners start first, so that a port conflict is reported early. The caches, which trigger all work, start
         // last.
-        MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
+        var addresses = MetricsAddresses.select(
+                flags.get(SpeakerFlags.HOST),
+                () -> isFromKubelet(SpeakerFlags.HOST),
+                () -> cluster.ownNode().map(NodeView::addresses).orElse(List.of()));
+        MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH), addresses);
         routes.start();
         links.start();
         neighbors.get(); // The first read loads classes, which must not delay the loop.

@@ -52,6 +52,14 @@ final class SpeakerFlags {
     static final Flag<String> NODE_NAME = Flag.of(
                     "node-name", ValueType.text("NAME"), "", "Name of the Node that this speaker runs on. Required.")
             .orElseFrom("METALLB_NODE_NAME");
+    static final Flag<Optional<String>> HOST = Flag.of(
+                    "host",
+                    new ValueType<Optional<String>>(
+                            "HOST", "an IP address or a host name", Optional::of, host -> host.orElse(""), false),
+                    Optional.empty(),
+                    "Address on which metrics are served over plain HTTP, in addition to loopback. Defaults to the"
+                            + " node's IPs; 0.0.0.0 means all addresses. HTTPS is served on all addresses.")
+            .orElseFrom("METALLB_HOST");
     static final Flag<Optional<IpAddress>> ML_BIND_ADDRESS = Flag.of(
                     "ml-bindaddr",
                     ADDRESS_OR_NONE,
@@ -175,6 +183,7 @@ final class SpeakerFlags {
 
     private static final List<Flag<?>> OWN = List.of(
             NODE_NAME,
+            HOST,
             ML_BIND_ADDRESS,
             ML_ADVERTISE_ADDRESS,
             ML_BIND_PORT,

@@ -48,8 +48,8 @@ class SpeakerFlagsTest {
         assertEquals(7947, flags.get(SpeakerFlags.ML_BIND_PORT));
         assertEquals(Duration.ofSeconds(90), flags.get(SpeakerFlags.GARP_INTERVAL));
         assertEquals(SpeakerFlags.OnConflict.REFUSE, flags.get(SpeakerFlags.ON_CONFLICT));
-        assertEquals(
-                List.of("host"), flags.ignored().stream().map(one -> one.name()).toList());
+        assertEquals("192.0.2.11", flags.get(SpeakerFlags.HOST).orElseThrow());
+        assertEquals(List.of(), flags.ignored());
     }
 
     @ParameterizedTest

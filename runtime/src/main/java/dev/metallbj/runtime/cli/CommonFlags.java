@@ -51,7 +51,7 @@ public final class CommonFlags {
             ValueType.list("NAMES"),
             List.of(),
             "IANA names of the TLS 1.2 cipher suites to allow. Ignored without --tls-min-version=VersionTLS12."
-                    + " If empty, the JDK defaults apply.");
+                    + " Suites that the JDK has disabled are skipped. If empty, the JDK defaults apply.");
     public static final Flag<List<String>> TLS_CURVE_PREFERENCES = Flag.of(
             "tls-curve-preferences",
             ValueType.list("NAMES"),
@@ -88,7 +88,6 @@ public final class CommonFlags {
     /** MetalLB's flags that have no effect here. */
     public static final List<IgnoredFlag> IGNORED = List.of(
             new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler"),
-            new IgnoredFlag("host", false, "the ports listen on all addresses"),
             new IgnoredFlag("bgp-debounce-timeout", false, "route changes are sent immediately"),
             new IgnoredFlag("frrk8s-namespace", false, "the speaker implements BGP natively and does not use FRR"),
             new IgnoredFlag(

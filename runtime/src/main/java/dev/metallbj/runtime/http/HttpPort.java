@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A TCP port that serves HTTP or HTTPS, or a port that is disabled. Thread-safe. */
 public final class HttpPort implements AutoCloseable {
@@ -24,6 +27,8 @@ public final class HttpPort implements AutoCloseable {
 
     /** {@code kubectl port-forward} connects to this address, regardless of the Pod's IP family. */
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+    private static final InetAddress IPV6_LOOPBACK = InetAddress.ofLiteral("::1");
 
     private final Optional<HttpListener> listener;
 
@@ -52,6 +57,26 @@ public final class HttpPort implements AutoCloseable {
     static HttpPort open(Flag<Integer> flag, int port, Map<String, HttpHandler> handlers, Optional<ServerTls> tls)
             throws StartupException {
         return open(flag, new InetSocketAddress(port), new Routes(handlers, READ_METHODS), tls);
+    }
+
+    /**
+     * Serves GET and HEAD without TLS on loopback, and on each of the given addresses as soon as it can be bound.
+     *
+     * @param addresses polled on the port's thread; must not block
+     * @throws StartupException if the port cannot be opened on 127.0.0.1
+     */
+    static HttpPort openOn(
+            Supplier<List<InetAddress>> addresses, Flag<Integer> flag, int port, Map<String, HttpHandler> handlers)
+            throws StartupException {
+        HttpPort opened =
+                open(flag, new InetSocketAddress(LOOPBACK, port), new Routes(handlers, READ_METHODS), Optional.empty());
+        opened.listener.orElseThrow().alsoListenOn(() -> {
+            Set<InetAddress> additional = new HashSet<>(addresses.get());
+            additional.add(IPV6_LOOPBACK);
+            additional.remove(LOOPBACK);
+            return additional;
+        });
+        return opened;
     }
 
     /** Opens a loopback port that has no slow paths. */

@@ -14,7 +14,9 @@ import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import dev.metallbj.runtime.tls.TlsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,14 +34,26 @@ public final class MetricsHttp {
 
     private MetricsHttp() {}
 
+    /** Like {@link #start(Arguments, Metrics, Supplier, Optional)}, on all addresses. */
+    public static HttpPort start(Arguments arguments, Metrics metrics, Supplier<Access> access)
+            throws UsageException, StartupException {
+        return start(arguments, metrics, access, Optional.empty());
+    }
+
     /**
      * Listens on {@code --port}, unless that is 0.
      *
      * @param access authorizes scrapes; it is created only for HTTPS
+     * @param plainAddresses if present, plain HTTP is served only on loopback and on these addresses. They are polled on
+     *     the port's thread
      * @throws UsageException if a {@code --tls-...} flag has an unknown value, even without HTTPS
      * @throws StartupException if the port cannot be opened or the certificate cannot be read
      */
-    public static HttpPort start(Arguments arguments, Metrics metrics, Supplier<Access> access)
+    public static HttpPort start(
+            Arguments arguments,
+            Metrics metrics,
+            Supplier<Access> access,
+            Optional<Supplier<List<InetAddress>>> plainAddresses)
             throws UsageException, StartupException {
         TlsSettings settings = TlsSettings.from(arguments);
         int port = arguments.get(CommonFlags.PORT);
@@ -47,7 +61,7 @@ public final class MetricsHttp {
             return HttpPort.off();
         }
         Optional<ServerTls> tls = tls(arguments, settings);
-        return tls.isEmpty() ? open(port, metrics) : open(port, metrics, tls.get(), access.get());
+        return tls.isEmpty() ? open(port, metrics, plainAddresses) : open(port, metrics, tls.get(), access.get());
     }
 
     private static Optional<ServerTls> tls(Arguments arguments, TlsSettings settings) throws StartupException {
@@ -62,9 +76,12 @@ public final class MetricsHttp {
     }
 
     /** Serves plain HTTP. */
-    static HttpPort open(int port, Metrics metrics) throws StartupException {
+    static HttpPort open(int port, Metrics metrics, Optional<Supplier<List<InetAddress>>> addresses)
+            throws StartupException {
         Map<String, HttpHandler> handlers = Map.of(PATH, exchange -> scrape(exchange, metrics));
-        return HttpPort.open(CommonFlags.PORT, port, handlers, Optional.empty());
+        return addresses.isEmpty()
+                ? HttpPort.open(CommonFlags.PORT, port, handlers, Optional.empty())
+                : HttpPort.openOn(addresses.get(), CommonFlags.PORT, port, handlers);
     }
 
     /** Serves HTTPS. */

@@ -127,9 +127,9 @@ class CommandLineTest {
 
     @Test
     void flagsWithoutEffectAreReportedOnce() throws UsageException {
-        Arguments arguments = parse("--webhook-http2 --host=x --host y --log-level=debug");
+        Arguments arguments = parse("--webhook-http2 --frrk8s-namespace=x --frrk8s-namespace y --log-level=debug");
         assertEquals(
-                List.of("webhook-http2", "host"),
+                List.of("webhook-http2", "frrk8s-namespace"),
                 arguments.ignored().stream().map(IgnoredFlag::name).toList());
         assertEquals(LogLevel.DEBUG, arguments.get(CommonFlags.LOG_LEVEL));
     }

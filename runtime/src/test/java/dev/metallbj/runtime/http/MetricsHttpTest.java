@@ -70,7 +70,7 @@ class MetricsHttpTest {
     @ValueSource(
             strings = {PROMETHEUS_ACCEPT, "application/openmetrics-text", "application/vnd.google.protobuf", "*/*"})
     void theFormatIgnoresTheAcceptHeader(String accept) throws Exception {
-        try (HttpPort port = MetricsHttp.open(0, metrics);
+        try (HttpPort port = MetricsHttp.open(0, metrics, Optional.empty());
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port.port() + "/metrics"))
                     .header("Accept", accept)

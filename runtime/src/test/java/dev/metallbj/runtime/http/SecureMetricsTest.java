@@ -2,6 +2,7 @@ package dev.metallbj.runtime.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.runtime.cli.Arguments;
@@ -13,6 +14,7 @@ import dev.metallbj.runtime.tls.SelfSignedCertificate;
 import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import dev.metallbj.runtime.tls.TlsSettings;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -117,6 +119,22 @@ class SecureMetricsTest {
             assertEquals(
                     200,
                     client.send(plain, HttpResponse.BodyHandlers.discarding()).statusCode());
+        }
+    }
+
+    @Test
+    void onlyPlainHttpIsLimitedToSomeAddresses() throws Exception {
+        for (boolean secure : List.of(true, false)) {
+            Arguments arguments = arguments("--metrics-secure=" + secure, "--port=" + FreePorts.next());
+            try (HttpPort port = MetricsHttp.start(
+                            arguments, metrics, () -> _ -> new Decision.Allowed(), Optional.of(List::of));
+                    HttpClient client = client()) {
+                if (secure) {
+                    assertEquals(200, get(client, "127.0.0.2", port.port()).statusCode());
+                } else {
+                    assertThrows(ConnectException.class, () -> get(client, "127.0.0.2", port.port()));
+                }
+            }
         }
     }
 

@@ -3,8 +3,8 @@ package dev.metallbj.runtime.http.server;
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
@@ -12,10 +12,12 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +30,6 @@ public final class HttpListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
-    /** A CPU-throttled process accepts nothing for up to 100 ms, and a client that finds the queue full waits for 1 s. */
-    private static final int BACKLOG = 1024;
-
     /** After this many new connections, the open ones are served, so that a new client is read before it is evicted. */
     private static final int ACCEPT_BATCH_SIZE = 32;
 
@@ -39,13 +38,12 @@ public final class HttpListener {
     /** How often stalled connections are looked for while others are waiting. */
     private static final Duration STALL_CHECK_INTERVAL = Duration.ofMillis(50);
 
-    /** The unread input of each waiting connection counts towards the container's memory limit. */
-    private static final int RECEIVE_BUFFER_BYTES = 16 << 10;
+    private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final PortKind kind;
     private final Routes routes;
     private final Optional<ServerTls> tls;
-    private final ServerSocketChannel socket;
+    private final ServerSockets sockets;
     private final Selector selector;
     private final OpenConnections<HttpConnection> open;
     private final ConnectionQueue<HttpConnection> connections;
@@ -54,6 +52,8 @@ public final class HttpListener {
     private final ExecutorService handlers;
     private final Thread thread;
     private volatile boolean closed;
+    private volatile Optional<Supplier<Set<InetAddress>>> additionalAddresses = Optional.empty();
+    private long nextAddressCheck = System.nanoTime();
 
     /**
      * Binds the port and starts serving.
@@ -71,13 +71,10 @@ public final class HttpListener {
         this.open = new OpenConnections<>(kind.maxConnections);
         this.connections = new ConnectionQueue<>(kind.maxServed, kind.clientShare);
         this.handlers = WorkThreads.onDemand(name, RequestQueue.MAX_RUNNING);
-        this.socket = ServerSocketChannel.open();
         this.selector = Selector.open();
         try {
-            socket.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
-            socket.bind(address, BACKLOG).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+            this.sockets = new ServerSockets(address, selector);
         } catch (IOException e) {
-            socket.close();
             selector.close();
             throw e;
         }
@@ -86,7 +83,17 @@ public final class HttpListener {
 
     /** Returns the port number. */
     public int port() {
-        return socket.socket().getLocalPort();
+        return sockets.port();
+    }
+
+    /**
+     * Also listens on these addresses, as soon as they can be bound.
+     *
+     * @param addresses called every 2 s on the listener's thread; must not block
+     */
+    public void alsoListenOn(Supplier<Set<InetAddress>> addresses) {
+        additionalAddresses = Optional.of(addresses);
+        selector.wakeup();
     }
 
     /** Closes the port and all of its connections, and waits until the kernel has released the port. */
@@ -102,12 +109,12 @@ public final class HttpListener {
 
     private void run() {
         try (selector;
-                socket) {
+                sockets) {
             long polledAt = System.nanoTime();
             while (!closed) {
-                long timeout = closeExpired(polledAt);
+                long nanos = Math.min(closeExpired(polledAt), checkAddresses());
                 polledAt = System.nanoTime();
-                selector.select(this::onReady, timeout);
+                selector.select(this::onReady, nanos == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
                 admit(polledAt);
                 dispatch();
             }
@@ -117,6 +124,19 @@ public final class HttpListener {
             open.all().forEach(HttpConnection::close);
             handlers.shutdownNow();
         }
+    }
+
+    /** Returns the nanoseconds until the next check, or {@link Long#MAX_VALUE} for none. */
+    private long checkAddresses() throws IOException {
+        if (additionalAddresses.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long now = System.nanoTime();
+        if (nextAddressCheck - now <= 0) {
+            sockets.setAdditional(additionalAddresses.get().get());
+            nextAddressCheck = now + ADDRESS_CHECK_INTERVAL.toNanos();
+        }
+        return nextAddressCheck - now;
     }
 
     private void onReady(SelectionKey key) {
@@ -130,7 +150,7 @@ public final class HttpListener {
         }
         try {
             for (int i = 0; i < ACCEPT_BATCH_SIZE; i++) {
-                SocketChannel client = socket.accept();
+                SocketChannel client = ((ServerSocketChannel) key.channel()).accept();
                 if (client == null) {
                     return;
                 }
@@ -215,7 +235,7 @@ public final class HttpListener {
     /**
      * Closes the connections that had timed out when the last poll began. The input of others may only be unread.
      *
-     * @return the milliseconds until the next timeout, or 0 for none
+     * @return the nanoseconds until the next timeout, or {@link Long#MAX_VALUE} for none
      */
     private long closeExpired(long polledAt) {
         long now = System.nanoTime();
@@ -228,6 +248,6 @@ public final class HttpListener {
                 next = Math.clamp(connection.deadline() - now, 0, next);
             }
         }
-        return next == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(next) + 1;
+        return next;
     }
 }
