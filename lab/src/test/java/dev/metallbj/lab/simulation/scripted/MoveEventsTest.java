@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.election.ServiceView.TrafficPolicy;
+import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
 import java.time.Duration;
@@ -206,8 +207,32 @@ class MoveEventsTest {
                     .flatMap(move -> move.silent().stream())
                     .toList();
             assertTrue(!isKnown || !outages.isEmpty());
-            outages.forEach(outage -> assertEquals(14_000, outage.toMillis(), 2 * TOLERANCE_MILLIS));
+            outages.forEach(outage ->
+                    assertTrue(Math.abs(outage.toMillis() - 14_000) <= 2 * TOLERANCE_MILLIS, outage::toString));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, 20", "1, 0, 20", "0, 1, 400"})
+    void anOutageBeginsWhenBothCablesArePulled(int first, int second, long gapMillis) {
+        script = new Script("nodes=3 services=0 STORAGE_PORT SLOW_FAILOVER");
+        start(TrafficPolicy.LOCAL, "n1");
+        List<Port> ports = script.cluster().node(1).servicePorts();
+        Runnable plugInFirst = ports.get(first).disconnect();
+        script.run(gapMillis);
+        Runnable plugInSecond = ports.get(second).disconnect();
+        script.run(9_000, 10);
+        plugInFirst.run();
+        script.run(gapMillis);
+        plugInSecond.run();
+        script.run(10_000, 10);
+        List<Long> outages = script.api().moveEvents(script.cluster().node(1)).stream()
+                .flatMap(move -> move.silent().stream())
+                .map(Duration::toMillis)
+                .filter(millis -> millis > 0)
+                .toList();
+        assertEquals(1, outages.size(), outages::toString);
+        assertTrue(Math.abs(outages.getFirst() - 9_000 - gapMillis) <= TOLERANCE_MILLIS, outages::toString);
     }
 
     @ParameterizedTest
