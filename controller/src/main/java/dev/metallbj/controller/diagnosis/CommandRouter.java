@@ -54,8 +54,7 @@ final class CommandRouter {
             case "/test" -> this::test;
             case "/what-if" -> this::whatIf;
             case "/move" -> this::move;
-            case "/spread" ->
-                query -> PlanCommands.spread(source.diagnose(), query.get("namespace"), query.is("format", "plan"));
+            case "/spread" -> query -> PlanCommands.spread(source.diagnose(), query.get("namespace"));
             default -> null;
         };
         return Optional.ofNullable(command).map(found -> query -> {
@@ -128,6 +127,6 @@ final class CommandRouter {
     private Response move(Query query) throws RequestException, InterruptedException {
         ServiceKey key = query.service();
         String node = query.node();
-        return PlanCommands.move(source.diagnose(), key, node, query.is("format", "plan"));
+        return PlanCommands.move(source.diagnose(), key, node);
     }
 }

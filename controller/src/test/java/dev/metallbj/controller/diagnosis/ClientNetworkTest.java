@@ -12,7 +12,6 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.row.NodeRow;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -179,7 +178,7 @@ class ClientNetworkTest {
     void aNodeWithAStandInStillReachesTheClients() {
         loseCarrier("b", "c");
         cluster.speaker("a", false, cluster.now, "ContainerCreating");
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         assertReachable("warning interface-down/eth1");
     }
 

@@ -166,8 +166,7 @@ class CommandsTest {
 
     @Test
     void moveListsEveryServiceOfTheIp() {
-        cluster.run("/move?service=shop/web&node=b")
-                .assertHas(0, "annotate service web -n shop --overwrite metallb.io/home=b\n");
+        cluster.run("/move?service=shop/web&node=b").assertHas(0, "shop/web 198.18.0.1 a b\n");
         TestService dns = cluster.service("dns").on("a");
         dns.addresses = web.addresses;
         dns.sharesIp = true;

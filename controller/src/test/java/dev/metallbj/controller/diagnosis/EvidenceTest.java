@@ -67,7 +67,7 @@ class EvidenceTest {
         cluster.now = cluster.now.plusSeconds(10);
         cluster.run(WHY).assertHas(1, "1 Service is not announced: Speaker Pod speaker-a on node a");
 
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         cluster.run("/status").assertHas(1, "1 of 1 IP announced, 1 error");
     }
 
@@ -114,11 +114,11 @@ class EvidenceTest {
     @Test
     void aReportedStandInCountsForANodeThatGetsNoNewSpeakerPod() {
         cluster.speakers.remove("a");
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         cluster.waitForGracePeriod();
         cluster.run(WHY).assertHas(0, "is announced by");
 
-        cluster.report("b").standInFor = Optional.of(Set.of());
+        cluster.report("b").standInFor = Set.of();
         cluster.waitForGracePeriod();
         assertNoViewIsGreen(Level.ERROR, "0 of 1 IP announced");
     }
@@ -126,7 +126,7 @@ class EvidenceTest {
     @Test
     void theStatusOfACrashedSpeakerDoesNotOutliveItsAdvertisement() {
         cluster.crash("a", "Error");
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         cluster.advertisements = List.of();
         assertNoViewIsGreen(Level.ERROR, "0 of 1 IP announced");
 
@@ -137,7 +137,7 @@ class EvidenceTest {
     @Test
     void aStandInThatRejectsTheConfigurationKeepsItsEarlierAdvertisement() {
         cluster.crash("a", "Error");
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         cluster.advertisements = List.of();
         cluster.report("b").configError = "the pools overlap";
         cluster.run("/status").assertHas(1, "1 of 1 IP announced");

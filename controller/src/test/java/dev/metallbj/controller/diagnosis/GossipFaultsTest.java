@@ -121,7 +121,7 @@ class GossipFaultsTest {
     @Test
     void aHungSpeakerWithAStandInIsNoOutage() {
         List.of("b", "c").forEach(node -> cluster.report(node).deadPeers.put("a", cluster.now));
-        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.report("b").standInFor = Set.of("a");
         cluster.waitForGracePeriod();
         assertEquals(List.of("error speaker-not-ready/a"), cluster.problems());
         cluster.run("/why?service=shop/web").assertHas(0, "is announced by a", "on node a has stopped responding");

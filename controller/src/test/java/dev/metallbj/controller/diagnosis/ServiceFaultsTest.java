@@ -386,7 +386,7 @@ class ServiceFaultsTest {
         cluster.speaker("b", true, cluster.now, "");
         cluster.reports.remove("b");
         cluster.report("c").version = "0.9.0";
-        cluster.report("c").standInFor = Optional.of(Set.of("a"));
+        cluster.report("c").standInFor = Set.of("a");
         cluster.reportProblem("c", true, "GossipPeerSilent", "a", "member a is unreachable");
         cluster.node("d", false, true, Map.of());
         cluster.speaker("d", false, TestCluster.START, "");

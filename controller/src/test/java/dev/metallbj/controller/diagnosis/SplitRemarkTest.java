@@ -119,7 +119,7 @@ class SplitRemarkTest {
 
     @Test
     void aSpeakerWithAStandInIsNoSplit() {
-        cluster.report("a").standInFor = Optional.of(Set.of("c"));
+        cluster.report("a").standInFor = Set.of("c");
         onlyUnreadyPodOn(web, "c");
         assertWhy(NO_ENDPOINTS, false, State.SILENT);
     }

@@ -106,7 +106,7 @@ public final class TestCluster implements StatusSource {
         Set<IpFamily> families = Set.of(IpFamily.values());
         final List<NodeProblem> problems = new ArrayList<>();
         final Map<String, Instant> deadPeers = new HashMap<>();
-        Optional<Set<String>> standInFor = Optional.empty();
+        Set<String> standInFor = Set.of();
         Optional<Duration> failoverTime = Optional.empty();
         Optional<Instant> heartbeatExpiry = Optional.empty();
         final Map<String, Set<Cidr>> subnets = new HashMap<>();

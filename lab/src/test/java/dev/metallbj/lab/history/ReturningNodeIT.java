@@ -101,7 +101,7 @@ class ReturningNodeIT {
                 .getItems()
                 .stream()
                 .flatMap(state -> NodeReport.of(state.getStatus()).election().stream())
-                .flatMap(election -> election.standInFor().orElseThrow().stream())
+                .flatMap(election -> election.standInFor().stream())
                 .collect(Collectors.toSet());
     }
 

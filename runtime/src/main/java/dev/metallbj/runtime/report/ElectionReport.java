@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param starting whether the Node has not been Ready since the speaker started
  * @param complete whether {@code interfaces} lists every interface that the speaker can announce on
  * @param deadPeers the nodes that gossip declared dead, with the time of the declaration
- * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them
+ * @param standInFor the nodes for which the speaker stands in
  * @param heartbeat a recent time, while the speaker is cut off from the group; it shows that the node is up
  * @param failoverTime how long the node may be silent before others take over; empty without gossip
  */
@@ -39,7 +39,7 @@ public record ElectionReport(
         boolean complete,
         List<UsableInterface> interfaces,
         Map<String, Instant> deadPeers,
-        Optional<Set<String>> standInFor,
+        Set<String> standInFor,
         Optional<Instant> heartbeat,
         Optional<Duration> failoverTime) {
     /** How long a heartbeat is valid. It is written about every three seconds. */
@@ -82,7 +82,7 @@ public record ElectionReport(
                 false,
                 List.of(),
                 Map.of(),
-                Optional.of(Set.of()),
+                Set.of(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -92,9 +92,7 @@ public record ElectionReport(
                 SETTINGS_TYPE,
                 "ruleSet=" + ruleSet + " ignoreExcludeLB=" + ignoreExcludeLabel + " gossipPort=" + gossipPort
                         + " starting=" + starting + " complete=" + complete
-                        + standInFor
-                                .map(nodes -> " standInFor=" + String.join(",", new TreeSet<>(nodes)))
-                                .orElse("")
+                        + " standInFor=" + String.join(",", new TreeSet<>(standInFor))
                         + failoverTime
                                 .map(time -> " failoverMillis=" + time.toMillis())
                                 .orElse("")
@@ -142,7 +140,9 @@ public record ElectionReport(
                             .toList(),
                     dead,
                     Optional.ofNullable(settings.group(6))
-                            .map(nodes -> nodes.isEmpty() ? Set.of() : Set.copyOf(List.of(nodes.split(",")))),
+                            .filter(nodes -> !nodes.isEmpty())
+                            .map(nodes -> Set.copyOf(List.of(nodes.split(","))))
+                            .orElse(Set.of()),
                     Optional.ofNullable(messages.get(HEARTBEAT_TYPE)).map(Times::parse),
                     Optional.ofNullable(settings.group(7)).map(millis -> Duration.ofMillis(Long.parseLong(millis)))));
         } catch (IllegalArgumentException e) {

@@ -87,7 +87,7 @@ class NodeReportTest {
                                         NetworkDigest.containing(IpAddress.parse("2001:db8::1"), 64))),
                         new ElectionReport.UsableInterface("eth1", Set.of(), List.of())),
                 Map.of("n2", Instant.parse("2026-01-01T10:00:00Z"), "n3", Instant.parse("2026-01-01T10:00:05Z")),
-                Optional.of(Set.of("n2", "n4")),
+                Set.of("n2", "n3"),
                 Optional.of(Instant.parse("2026-01-01T10:00:09Z")),
                 Optional.of(Duration.ofMillis(2_500)));
         NodeReport report =
@@ -107,7 +107,7 @@ class NodeReportTest {
                 true,
                 List.of(new ElectionReport.UsableInterface("eth0", Set.of(IpFamily.IPV4), List.of())),
                 Map.of(),
-                Optional.empty(),
+                Set.of(),
                 Optional.empty(),
                 Optional.empty());
         assertEquals(Optional.of(expected), ElectionReport.parse(Map.of("electionSettings", stored)));
@@ -124,7 +124,7 @@ class NodeReportTest {
                 true,
                 List.of(new ElectionReport.UsableInterface("eth0", Set.of(IpFamily.IPV4), List.of())),
                 Map.of(),
-                Optional.of(Set.of("n2")),
+                Set.of("n2"),
                 Optional.empty(),
                 Optional.of(Duration.ofSeconds(2)));
         assertEquals(

@@ -61,7 +61,7 @@ class StoredReportsTest {
         assertEquals(
                 List.of(new NetworkDigest(IpFamily.IPV4, 24, 0x1a2b)),
                 report.interfaces().getFirst().networks());
-        assertEquals(Optional.of(Set.of("n2")), report.standInFor());
+        assertEquals(Set.of("n2"), report.standInFor());
         assertEquals(Optional.of(Duration.ofSeconds(2)), report.failoverTime());
         assertEquals(Map.of("n2", Instant.parse("2026-01-01T00:00:00Z")), report.deadPeers());
         assertEquals(Optional.of(Instant.parse("2026-01-01T00:00:03Z")), report.heartbeat());

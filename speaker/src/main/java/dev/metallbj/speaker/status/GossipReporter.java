@@ -147,7 +147,7 @@ public final class GossipReporter {
                         !own.truncated(),
                         interfaces(own),
                         isReporter ? Map.copyOf(deadSince) : Map.of(),
-                        Optional.of(Set.copyOf(standInFor)),
+                        Set.copyOf(standInFor),
                         heartbeat,
                         Optional.of(FailoverTime.effective(FailoverTime.of(own).orElse(FailoverTime.DEFAULT), group))),
                 Stream.concat(blockedPeers(group).stream(), isReporter ? flapping.stream() : Stream.of())

@@ -101,7 +101,7 @@ class GossipReporterTest {
         while (!timers.isEmpty()) {
             timers.remove().run();
         }
-        return reports.getLast().election().flatMap(ElectionReport::standInFor).orElseThrow();
+        return reports.getLast().election().map(ElectionReport::standInFor).orElseThrow();
     }
 
     private GossipReporter newReporter(int speakers) {

@@ -59,8 +59,8 @@ class OutdatedReportFilterTest {
 
     private static NodeReport report(boolean isUp, Map<String, Instant> dead) {
         Optional<Instant> heartbeat = Optional.of(Instant.EPOCH).filter(_ -> dead.size() > 1);
-        var election = new ElectionReport(
-                1, false, 7946, false, true, List.of(), dead, Optional.of(Set.of()), heartbeat, Optional.empty());
+        var election =
+                new ElectionReport(1, false, 7946, false, true, List.of(), dead, Set.of(), heartbeat, Optional.empty());
         var link = new NodeReport.Link("eth0", "02:00:00:00:00:01", isUp);
         return new NodeReport(
                 "1.0.0", List.of(link), List.of(), Optional.of(election), InterfaceSubnets.NONE, Set.of());

@@ -256,7 +256,7 @@ public final class SnapshotCollector {
                 report.problems().stream().map(SnapshotCollector::problem).toList(),
                 report.election().map(SnapshotCollector::settings),
                 report.election().map(ElectionReport::deadPeers).orElse(Map.of()),
-                report.election().flatMap(ElectionReport::standInFor),
+                report.election().map(ElectionReport::standInFor).orElse(Set.of()),
                 report.election()
                         .flatMap(ElectionReport::heartbeat)
                         .map(time -> time.plus(ElectionReport.HEARTBEAT_TIMEOUT)));

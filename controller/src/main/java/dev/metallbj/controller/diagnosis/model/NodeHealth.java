@@ -82,7 +82,7 @@ public final class NodeHealth {
         snapshot.reports().forEach((node, report) -> {
             if (state(node) == State.RUNNING) {
                 runningReports.put(node, report);
-                report.standInFor().ifPresent(withStandIn::addAll);
+                withStandIn.addAll(report.standInFor());
             }
         });
         withStandIn.removeIf(this::hasLiveSpeaker);

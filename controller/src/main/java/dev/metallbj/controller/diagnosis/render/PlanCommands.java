@@ -87,9 +87,8 @@ public final class PlanCommands {
         return decision.winnerIfAny().orElse("");
     }
 
-    /** Checks that a Service can move. Prints the kubectl arguments that move it or, as a plan, what would move. */
-    public static Response move(Diagnosis diagnosis, ServiceKey key, String node, boolean asPlan)
-            throws RequestException {
+    /** Checks that a Service can move. Prints what would move; the data formats have the kubectl arguments that move it. */
+    public static Response move(Diagnosis diagnosis, ServiceKey key, String node) throws RequestException {
         ServiceInfo service = DetailsCommands.requireService(diagnosis, key).service();
         RequestException.require("node", node, diagnosis.snapshot().nodes().keySet());
         String obstacle = findObstacle(diagnosis, service, node);
@@ -99,7 +98,7 @@ public final class PlanCommands {
         String command = "annotate service " + key.name() + " -n " + key.namespace() + " --overwrite "
                 + HomeNode.ANNOTATION + "=" + node;
         List<Move> moves = moves(diagnosis, service, node);
-        return new Response(false, List.of(command), asPlan ? out -> printPlan(out, moves) : out -> out.line(command));
+        return new Response(false, List.of(command), out -> printPlan(out, moves));
     }
 
     private static String findObstacle(Diagnosis diagnosis, ServiceInfo service, String node) {
@@ -129,7 +128,7 @@ public final class PlanCommands {
     }
 
     /** Runs the controller's choice of home nodes for each Service of a namespace, or of all, in name order. */
-    public static Response spread(Diagnosis diagnosis, String namespace, boolean asPlan) {
+    public static Response spread(Diagnosis diagnosis, String namespace) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         if (snapshot.announcers().isEmpty() || !diagnosis.knowsAnnouncements()) {
             return failure("Cannot predict the moves because the nodes or the announcements are unknown.");
@@ -151,10 +150,7 @@ public final class PlanCommands {
             });
         }
         List<Move> plan = List.copyOf(moves.values());
-        return new Response(false, new Response.Items<>(plan), out -> {
-            out.paragraph(asPlan ? "" : Phrases.count(plan.size(), "Service") + " would move.");
-            printPlan(out, plan);
-        });
+        return new Response(false, new Response.Items<>(plan), out -> printPlan(out, plan));
     }
 
     /** Returns the Services that change their node if the IPs of this Service get the given home node. */

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param subnets those of each interface, even if it is down or was removed
  * @param settings empty for a speaker that does not report its election inputs
  * @param deadPeers the nodes that the speaker's gossip declared dead, and when
- * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them
+ * @param standInFor the nodes for which the speaker stands in
  * @param heartbeatExpiry until when the speaker's last report that its gossip is cut off from the group is valid
  */
 public record SpeakerReport(
@@ -29,11 +29,11 @@ public record SpeakerReport(
         List<NodeProblem> problems,
         Optional<Settings> settings,
         Map<String, Instant> deadPeers,
-        Optional<Set<String>> standInFor,
+        Set<String> standInFor,
         Optional<Instant> heartbeatExpiry) {
     /** Stands for a missing report. */
     static final SpeakerReport NONE = new SpeakerReport(
-            "", "", List.of(), Map.of(), List.of(), Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
+            "", "", List.of(), Map.of(), List.of(), Optional.empty(), Map.of(), Set.of(), Optional.empty());
 
     /** Returns the interfaces that the speaker can announce on, unless its list of them is missing or incomplete. */
     public Optional<List<NodeReachability.ReachableInterface>> usableInterfaces() {
