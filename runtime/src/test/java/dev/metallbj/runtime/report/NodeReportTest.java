@@ -87,7 +87,7 @@ class NodeReportTest {
                                         NetworkDigest.containing(IpAddress.parse("2001:db8::1"), 64))),
                         new ElectionReport.UsableInterface("eth1", Set.of(), List.of())),
                 Map.of("n2", Instant.parse("2026-01-01T10:00:00Z"), "n3", Instant.parse("2026-01-01T10:00:05Z")),
-                Set.of("n2", "n3"),
+                Set.of("n2", "n4"),
                 Optional.of(Instant.parse("2026-01-01T10:00:09Z")),
                 Optional.of(Duration.ofMillis(2_500)));
         NodeReport report =

@@ -12,6 +12,7 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.DelayPlanner.GraceContext;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ClusterFamilies;
 import dev.metallbj.controller.service.request.ParsedAddresses;
@@ -30,11 +31,8 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Plans one Service once: which IPs it keeps and gets, what to write, and which Events to emit. */
 final class PlanningPass {
@@ -44,16 +42,9 @@ final class PlanningPass {
     private final AllocationRequest request;
     private final Optional<String> oldConfigMap;
     private final Optional<String> poolProblem;
-    private final Optional<GraceContext> grace;
+    private final boolean startsSwap;
     private final PlanBuilder builder;
-
-    /**
-     * The inputs for grace periods.
-     *
-     * @param now monotonic nanoseconds
-     * @param startsSwap whether the Service releases its IPs although its request cannot be met yet
-     */
-    record GraceContext(ReassignmentGracePeriod gracePeriod, long now, boolean startsSwap) {}
+    private final DelayPlanner delays;
 
     /**
      * Prepares the pass.
@@ -74,8 +65,9 @@ final class PlanningPass {
         this.request = service.allocationRequest();
         this.oldConfigMap = oldConfigMap;
         this.poolProblem = poolProblem;
-        this.grace = grace;
+        this.startsSwap = grace.filter(GraceContext::startsSwap).isPresent();
         this.builder = new PlanBuilder(allocator, service, poolProblem);
+        this.delays = new DelayPlanner(allocator, service, request, poolProblem.isPresent(), grace, builder);
     }
 
     Plan run() {
@@ -86,29 +78,24 @@ final class PlanningPass {
         if (service.clusterIps().isEmpty()) {
             return builder.pending(new Waiting.ForCorrection(), "the service has no cluster IP yet");
         }
-        if (dependsOnInvalidPools()) {
-            cancelUnwrittenAssignment();
-            return builder.kept();
-        }
-        Optional<Plan> delayed =
-                requestsNothingElse(service.addresses(), ownPool()) ? waitForPool(List.of()) : Optional.empty();
+        Optional<Plan> delayed = delays.waitForPools();
         if (delayed.isPresent()) {
             return delayed.get();
         }
         if (!allocator.hasPools()) {
-            return waitForPool(List.of())
+            return delays.waitForPool(List.of())
                     .orElseGet(() -> builder.rejected(
                             new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap)));
         }
         if (poolProblem.isPresent()
                 && present.isEmpty()
-                && wantsIpOutsidePools()
+                && delays.wantsIpOutsidePools()
                 && builder.awaitedPool().isPresent()) {
             return builder.rejected(
                     new Waiting.ForConfiguration(PendingReason.INVALID_CONFIGURATION),
                     "none contains the service's previous IP");
         }
-        Optional<Waiting> restoreGrace = present.isEmpty() ? gracePeriodForPreviousPool() : Optional.empty();
+        Optional<Waiting> restoreGrace = present.isEmpty() ? delays.gracePeriodForPreviousPool() : Optional.empty();
         if (restoreGrace.isPresent()) {
             allocator.unassign(key); // It may have reserved an older IP.
             return builder.plan(Optional.empty(), restoreGrace);
@@ -132,14 +119,6 @@ final class PlanningPass {
         };
     }
 
-    /** The Service keeps its IPs, so the IPs of an earlier plan must neither stay reserved nor decide its home node. */
-    private void cancelUnwrittenAssignment() {
-        allocator
-                .assignment(key)
-                .filter(earlier -> !service.addresses().containsAll(earlier.addresses()))
-                .ifPresent(_ -> allocator.unassign(key));
-    }
-
     private List<IpAddress> parseCurrent(List<String> present) {
         if (present.isEmpty()) {
             return List.of();
@@ -158,11 +137,7 @@ final class PlanningPass {
 
     private Plan converge(ClusterFamilies.Known known, List<IpAddress> current) {
         Families families = known.families();
-        List<IpAddress> usable = usable(current, families);
-        Optional<Plan> delayed = allocator
-                .allowedPoolOf(request, usable)
-                .filter(pool -> requestsNothingElse(usable, pool))
-                .flatMap(_ -> waitForSharing(usable, List.of()));
+        Optional<Plan> delayed = delays.waitForSharers(families, current);
         if (delayed.isPresent()) {
             return delayed.get();
         }
@@ -179,7 +154,7 @@ final class PlanningPass {
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         return switch (requested) {
             case Invalid(String problem) ->
-                waitDespiteRequest(List.of(), families, current)
+                delays.waitDespiteRequest(List.of(), families, current)
                         .orElseGet(() -> keepAfterInvalidRequest(keep(current, families), problem));
             case Specific _, None _
             when kept.isPresent() && satisfiesRequest(kept.get(), requested, families) ->
@@ -231,149 +206,8 @@ final class PlanningPass {
         return history;
     }
 
-    /**
-     * Returns whether the Service has the IPs that it requests, and only the valid pools would take them. The stored
-     * pools may allow them once they are corrected.
-     */
-    private boolean dependsOnInvalidPools() {
-        if (poolProblem.isEmpty() || service.ingress().isEmpty()) {
-            return false;
-        }
-        List<IpAddress> current = service.addresses();
-        String requested = service.annotations().addressPool();
-        Predicate<String> isRequested = pool -> requested.isEmpty() || requested.equals(pool);
-        return isRequested.test(service.annotations().allocatedFrom().orElse(requested))
-                && requestsNothingElse(current, requested)
-                && allocator.allowedPoolOf(request, current).filter(isRequested).isEmpty();
-    }
-
-    /**
-     * Keeps the IPs for a grace period if one has left the Service's pool, because more changes may follow. Two IPs can
-     * have been in different pools last, so the longer of their periods applies.
-     *
-     * @param requested the IPs that the Service gets at once if they become free
-     */
-    private Optional<Plan> waitForPool(List<IpAddress> requested) {
-        if (grace.isEmpty() || poolProblem.isPresent()) {
-            return Optional.empty();
-        }
-        List<IpAddress> current = service.addresses();
-        Optional<String> allowedPool = allocator.allowedPoolOf(request, current);
-        if (current.isEmpty()
-                || allowedPool
-                        .filter(pool -> requestsNothingElse(current, pool))
-                        .isPresent()) {
-            return Optional.empty();
-        }
-        ReassignmentGracePeriod period = grace.get().gracePeriod();
-        long now = grace.get().now();
-        String own = ownPool();
-        List<IpAddress> left = current.stream()
-                .filter(address -> !allocator.poolOf(List.of(address)).equals(Optional.of(own)))
-                .toList();
-        OptionalLong end = ReassignmentGracePeriod.latest(left.stream()
-                .map(address -> isInPool(address)
-                        ? period.endForMovedIp(address, own, now)
-                        : period.endForMissingPool(address, own, !allocator.hasPool(own), mayBeOurs(address), now)));
-        return waitUntil(requested, end).map(waiting -> {
-            cancelUnwrittenAssignment();
-            Optional<Waiting> unreported = left.stream().anyMatch(period::isKnown)
-                    ? waitUntil(requested, period.reportTime(end.getAsLong(), now))
-                    : Optional.of(waiting);
-            return unreported.isPresent()
-                    ? builder.plan(Optional.empty(), unreported)
-                    : builder.delayed(waiting, PlanMessages.leftPool(left));
-        });
-    }
-
-    /** Returns false if the history shows that another client has written this IP. */
-    private boolean mayBeOurs(IpAddress address) {
-        return service.state()
-                .history()
-                .map(history -> List.of(history.split(",")).contains(address.toString()))
-                .orElse(true);
-    }
-
-    private String ownPool() {
-        return service.annotations().allocatedFrom().orElse("");
-    }
-
-    /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
-    private Optional<Waiting> gracePeriodForPreviousPool() {
-        if (grace.isEmpty() || !wantsIpOutsidePools()) {
-            return Optional.empty();
-        }
-        ReassignmentGracePeriod period = grace.get().gracePeriod();
-        long now = grace.get().now();
-        return waitUntil(
-                List.of(),
-                builder.awaitedPool().isPresent() ? period.endForRestore(key, now) : period.endForOtherPools(now));
-    }
-
-    /** Returns whether the Service requests nothing, and its last IP is in no pool. */
-    private boolean wantsIpOutsidePools() {
-        List<IpAddress> latest = AddressHistory.latest(service, allocator);
-        return !latest.isEmpty()
-                && !isInPool(latest.getFirst())
-                && service.annotations().addressPool().isEmpty()
-                && RequestedAddresses.of(service) instanceof None;
-    }
-
-    /** Keeps the IPs for a grace period if the Services that share them may just be edited one after another. */
-    private Optional<Plan> waitForSharing(List<IpAddress> current, List<IpAddress> requested) {
-        if (grace.isEmpty()
-                || allocator.mayShare(request, current)
-                || !allocator.couldShareWithSameKey(request, current)
-                || allocator.allowedPoolOf(request, current).isEmpty()) {
-            return Optional.empty();
-        }
-        List<IpAddress> awaited =
-                Stream.concat(current.stream(), requested.stream()).distinct().toList();
-        return waitUntil(
-                        awaited,
-                        grace.get().gracePeriod().endForSharing(key, grace.get().now()))
-                .map(waiting -> {
-                    allocator.unassign(key);
-                    return builder.plan(Optional.empty(), Optional.of(waiting));
-                });
-    }
-
-    /** A request that cannot be met ends no grace period. */
-    private Optional<Plan> waitDespiteRequest(List<IpAddress> requested, Families families, List<IpAddress> current) {
-        return waitForPool(requested).or(() -> waitForSharing(usable(current, families), requested));
-    }
-
-    private static List<IpAddress> usable(List<IpAddress> addresses, Families families) {
-        return addresses.stream()
-                .filter(address -> families.wants(address.family()))
-                .toList();
-    }
-
-    private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {
-        return until.isPresent()
-                ? Optional.of(new Waiting.ForGracePeriod(shared, until.getAsLong()))
-                : Optional.empty();
-    }
-
-    private boolean isInPool(IpAddress address) {
-        return allocator.poolOf(List.of(address)).isPresent();
-    }
-
     private boolean isAvailableAnyway(IpAddress address) {
         return AddressHistory.isAvailableAnyway(service, address, allocator);
-    }
-
-    private boolean requestsUnknownPool() {
-        String pool = service.annotations().addressPool();
-        return !pool.isEmpty() && !allocator.hasPool(pool);
-    }
-
-    /** An unknown pool does not count as something else, because it may be the old or the new name of this pool. */
-    private boolean requestsNothingElse(List<IpAddress> current, String pool) {
-        String requestedPool = service.annotations().addressPool();
-        return (requestedPool.isEmpty() || requestedPool.equals(pool) || requestsUnknownPool())
-                && (!(RequestedAddresses.of(service) instanceof Specific(List<IpAddress> addresses))
-                        || current.containsAll(addresses));
     }
 
     private boolean satisfiesRequest(Assignment kept, RequestedAddresses requested, Families families) {
@@ -428,11 +262,10 @@ final class PlanningPass {
     /** Handles a request that cannot be met. The Service keeps its IPs until it can be, as far as the pools allow. */
     private Plan rejectRequest(
             Waiting waiting, String problem, List<IpAddress> requested, Families families, List<IpAddress> current) {
-        Optional<Plan> delayed = waitDespiteRequest(requested, families, current);
+        Optional<Plan> delayed = delays.waitDespiteRequest(requested, families, current);
         if (delayed.isPresent()) {
             return delayed.get();
         }
-        boolean startsSwap = grace.filter(GraceContext::startsSwap).isPresent();
         boolean mayDependOnPools = poolProblem.isPresent()
                 && !builder.hasConflictInValidPools()
                 && !(waiting instanceof Waiting.ForAddresses

@@ -181,10 +181,10 @@ public final class ServicePlanner {
      * @param startsSwap whether the Service releases its IPs although its request cannot be met yet; see {@link SwapFinder}
      */
     public Plan plan(ServiceView service, long now, boolean startsSwap) {
-        return plan(service, Optional.of(new PlanningPass.GraceContext(gracePeriod, now, startsSwap)));
+        return plan(service, Optional.of(new DelayPlanner.GraceContext(gracePeriod, now, startsSwap)));
     }
 
-    private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> grace) {
+    private Plan plan(ServiceView service, Optional<DelayPlanner.GraceContext> grace) {
         Plan plan = new PlanningPass(allocator, service, oldConfigMap, poolProblem, grace).run();
         boolean inGracePeriod =
                 plan.waiting().filter(Waiting.ForGracePeriod.class::isInstance).isPresent();

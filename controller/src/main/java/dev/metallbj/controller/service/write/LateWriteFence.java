@@ -66,7 +66,7 @@ public final class LateWriteFence {
         return false;
     }
 
-    /** Returns whether the Services that wait are being told why. */
+    /** Returns whether the Services that are held back get a condition that reports it. */
     public boolean isConfirming() {
         return state == State.CONFIRMING;
     }
