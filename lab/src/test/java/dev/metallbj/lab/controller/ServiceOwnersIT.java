@@ -187,15 +187,15 @@ class ServiceOwnersIT {
             assertFalse(home("new").isEmpty());
             cluster.awaitEvent(shop, "new", "Warning AnnotationsRejected", "unknown annotations are not allowed");
 
-            cluster.create(shop, "frozen");
-            cluster.awaitEvent(shop, "frozen", "Warning StatusUpdateRejected", "this Service is frozen");
-
             // This Service has had the annotations since before the policy, so the controller must remove them.
             cluster.applyPool("first", "198.51.100.11-198.51.100.50");
             Await.pause(ServicePlanner.RANGE_GRACE_PERIOD);
             await("another IP", () -> !cluster.ips(shop, "web").contains("198.51.100.10"));
             assertEquals(1, cluster.ips(shop, "web").size());
             assertEquals(POOL_ONLY, cluster.annotations(shop, "web"));
+
+            cluster.create(shop, "frozen");
+            cluster.awaitEvent(shop, "frozen", "Warning StatusUpdateRejected", "this Service is frozen");
         } finally {
             policy.forEach(object -> cluster.client().resource(object).delete());
             cluster.applyPool("first", "198.51.100.10-198.51.100.50");
