@@ -210,8 +210,8 @@ public record NodeReport(
 
     /** Parses only the default gateways of a speaker's status, which is null until it is first written. */
     public static Set<IpAddress> gatewaysOf(ConfigurationState.@Nullable Status status) {
-        return Stream.ofNullable(status)
-                .flatMap(present -> present.conditions().stream())
+        List<Condition> conditions = status == null ? List.of() : status.conditions();
+        return conditions.stream()
                 .filter(condition -> condition.type().equals(GATEWAYS_TYPE))
                 .flatMap(condition -> Stream.of(condition.message().split(", ", -1)))
                 .flatMap(text -> IpAddress.tryParse(text).stream())
