@@ -131,7 +131,7 @@ public final class Announcer {
         this.metrics = metrics;
 
         this.fence = new Fence(around.gossip(), now);
-        this.carrier = new GossipCarrier(around.gossip(), around.carrier());
+        this.carrier = new GossipCarrier(around.gossip(), around.carrier(), settings.failoverTime());
         this.carrierLosses = new CarrierLossFilter(settings.failoverTime());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -119,6 +120,54 @@ class LongFailoverTimeTest {
             script.assertMovesPerIpAtMost(1);
             assertFalse(script.owners().contains("n1"), script.cluster().timeline()::toString);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nodes=3", "nodes=4"})
+    void aShortSwitchOutageMovesNothingInAClusterWithBothDefaults(String layout) {
+        for (long outage : List.of(700, 1_400, 1_900, 2_500)) {
+            Script script = new Script("services=6 HALF_VIRTUAL " + layout);
+            script.settle(15_000);
+
+            script.begin("SWITCH_OFF eth0");
+            script.run(outage, 20);
+            script.end("SWITCH_OFF eth0");
+            script.run(2_500, 20);
+
+            script.assertNoMoves();
+        }
+    }
+
+    /** Without a peer that responds, the rejoin takes more than 2 s, which counts towards the failover time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nodes=2", "nodes=2 TWO_NETWORKS"})
+    void aShortLossOfCarrierMovesNothingWhileTheOnlyPeerRestarts(String layout) {
+        Script script = start(layout, 5_000, ALL_NODES);
+        script.begin("REPLACE n2");
+        script.settle(4_000);
+
+        script.begin("CABLE n1 eth0");
+        script.run(1_000, 20);
+        script.end("CABLE n1 eth0");
+        script.run(3_000, 20);
+        script.end("REPLACE n2");
+        script.run(9_000, 20);
+
+        script.assertNoMoves();
+    }
+
+    @Test
+    void aShortLossOfCarrierMovesNothingWhileGossipIsBlocked() {
+        Script script = start("nodes=3", 5_000, ALL_NODES);
+        script.begin("GOSSIP_BLOCKED n1");
+        script.settle(10_000);
+
+        script.begin("CABLE n1 eth0");
+        script.run(1_000, 20);
+        script.end("CABLE n1 eth0");
+        script.run(9_000, 20);
+
+        script.assertNoMoves();
     }
 
     private static void resetAdapter(Script script, long silence, long lossOfCarrier) {

@@ -16,22 +16,29 @@ public final class GossipCarrier {
     private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private final Gossip gossip;
+    private final long failoverTime;
     private final Supplier<Optional<Carrier>> carrier;
     private Optional<Carrier> seen = Optional.empty();
     private long nextPoll;
     private boolean carrierLost;
+    private long lostAt;
     private boolean joinAwaited;
     private long joinAwaitedSince;
 
     /** @param carrier the carrier state of the gossip interface, if it is known */
-    public GossipCarrier(Gossip gossip, Supplier<Optional<Carrier>> carrier) {
+    public GossipCarrier(Gossip gossip, Supplier<Optional<Carrier>> carrier, Duration failoverTime) {
         this.gossip = gossip;
+        this.failoverTime = failoverTime.toNanos();
         this.carrier = carrier;
     }
 
     /** Checks the carrier. Call it at the start of each iteration. */
     public void poll(GroupSnapshot group, long now) {
-        if (now - nextPoll >= 0 && group.phase() != Phase.OFF) {
+        // Gossip responds as soon as the carrier is back, and reports the closed interface until the rejoin begins.
+        // That
+        // moves the IPs off a flapping link, but after one long loss it would move them off a node that has recovered.
+        boolean isLongLoss = carrierLost && now - lostAt > failoverTime;
+        if ((isLongLoss || now - nextPoll >= 0) && group.phase() != Phase.OFF) {
             nextPoll = now + POLL_INTERVAL;
             carrier.get().ifPresent(present -> update(present, now));
         }
@@ -59,6 +66,7 @@ public final class GossipCarrier {
         // Each interface has its own counter, and the address can move to another interface.
         boolean hasFlapped = present.interfaceName().equals(interfaceName())
                 && seen.filter(last -> last.changes() != present.changes()).isPresent();
+        lostAt = carrierLost ? lostAt : now;
         carrierLost |= !present.up() || hasFlapped;
         seen = Optional.of(present);
         if (carrierLost && present.up()) {

@@ -80,8 +80,10 @@ final class IsolationCheck {
      */
     void follow(GroupSnapshot before, GroupSnapshot after, Set<String> watched, boolean isCutOff, long now) {
         group = after;
-        boolean isAlone = !after.peers().isEmpty()
-                && after.peers().values().stream().noneMatch(peer -> peer.status() == Status.ALIVE);
+        // A speaker that has left takes over nothing.
+        boolean isAlone =
+                after.peers().values().stream().anyMatch(peer -> peer.status() != Status.LEFT && !peer.isExiting())
+                        && after.peers().values().stream().noneMatch(peer -> peer.status() == Status.ALIVE);
         aloneSince = isAlone ? OptionalLong.of(aloneSince.orElse(now)) : OptionalLong.empty();
         if (!(state instanceof AwaitingWitness)) {
             startPoll(before, watched, isCutOff, now)
@@ -208,9 +210,11 @@ final class IsolationCheck {
         return isAwaitingWitness() || group.aliveAfter(self).isEmpty();
     }
 
-    /** Returns for how long, at most, gossip has reached no other speaker. Zero if it does, or if there is none. */
+    /** Returns for how long, at most, this speaker has reached no other. Zero if gossip does, or if there is none. */
     long silence(long now) {
         long since = decisivePoll().map(WitnessPoll::startedAt).orElse(aloneSince.orElse(Long.MAX_VALUE));
+        // No peer takes over while it receives this speaker's proofs.
+        since = Math.max(since, proofs.respondedAt());
         // A suspicion begins within the default failover time.
         return since > now ? 0 : now - since + FailoverTime.DEFAULT.toNanos();
     }
