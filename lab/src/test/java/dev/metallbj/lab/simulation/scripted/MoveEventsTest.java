@@ -255,4 +255,15 @@ class MoveEventsTest {
                 new Move(Optional.of("n1"), Cause.FAILOVER, Optional.of(Duration.ZERO)),
                 script.api().moveEvents(script.cluster().node(3)).getLast());
     }
+
+    /** Kubernetes marks the Pods of a node that has just returned as ready a little later. */
+    @Test
+    void anOutageJustAfterAMeasuredOneIsMeasuredToo() {
+        start(TrafficPolicy.LOCAL, "n1");
+        script.during(14_000, "CABLE n1 eth0");
+        script.run(900, 10);
+        removePodsFor(1_700, "n1");
+        long outage = lastMove().silent().orElseThrow().toMillis();
+        assertTrue(Math.abs(outage - 1_700) <= TOLERANCE_MILLIS, () -> outage + " ms");
+    }
 }

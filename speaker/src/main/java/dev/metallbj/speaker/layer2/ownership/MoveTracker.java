@@ -54,6 +54,9 @@ final class MoveTracker {
         if (isUnowned || isReceiver && situation.hasJustLostClients()) {
             unowned(service, situation);
         } else {
+            if (isReceiver && service.isOutageMeasured && service.silentSince != ServiceState.NOT_SILENT) {
+                service.measuredOutageEnded = now;
+            }
             service.silentSince = ServiceState.NOT_SILENT;
         }
     }
@@ -71,7 +74,7 @@ final class MoveTracker {
         } else {
             service.silentSince = situation.now();
             service.isOutageMeasured =
-                    node.equals(context.node) ? !wasCutOff(situation) : !hasFailedPartly(node, situation);
+                    node.equals(context.node) ? !wasCutOff(service, situation) : !hasFailedPartly(node, situation);
         }
     }
 
@@ -87,13 +90,16 @@ final class MoveTracker {
     }
 
     /** Returns whether this node may have been out of the clients' reach already while it announced. */
-    private boolean wasCutOff(Situation situation) {
+    private boolean wasCutOff(ServiceState service, Situation situation) {
         long now = situation.now();
         boolean hasSettledPeer = context.group.peers().values().stream()
                 .anyMatch(peer -> peer.isLive() && now - peer.since() >= REJOIN_PERIOD);
+        // An outage that this node has just measured accounts for the time in which it was cut off.
+        boolean isAccountedFor = service.measuredOutageEnded > now - REJOIN_PERIOD;
         return context.mainLink.hasFailed()
                 || situation.mayBeIsolated()
                 || !hasSettledPeer
+                        && !isAccountedFor
                         && (context.group.hasLive()
                                 || !context.proofs.audible(now).isEmpty());
     }

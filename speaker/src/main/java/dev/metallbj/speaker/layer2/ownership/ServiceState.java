@@ -49,6 +49,8 @@ final class ServiceState {
     long silentSince = NOT_SILENT;
     /** Whether the clients' outage has begun at {@link #silentSince}, rather than at an unknown time. */
     boolean isOutageMeasured;
+    /** When this node last ended such an outage. */
+    long measuredOutageEnded = Long.MIN_VALUE;
     /** The speaker from which this one would take over; empty if another node would. */
     String predecessor = "";
     /** The speaker that has to keep responding to direct messages; empty if there is none. */
