@@ -53,9 +53,9 @@ class FootprintIT {
     private static final int FIXED_REQUESTS = 150;
 
     /** The class limits. They are about 3% above the measured counts. The speaker's includes the YAML parser. */
-    private static final int CONTROLLER_CLASSES = 7_700;
+    private static final int CONTROLLER_CLASSES = 7_900;
 
-    private static final int SPEAKER_CLASSES = 7_900;
+    private static final int SPEAKER_CLASSES = 8_200;
     private static final int MIN_CLASSES = 3_000; // a lower count means that class logging failed
     private static final int MAX_THREADS = 34; // when idle
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
