@@ -124,6 +124,19 @@ class AllocationHistoryTest {
                 situation);
     }
 
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "1799436769, a malformed request meets a removed range while a pool is invalid",
+        "1799438615, an IP passes from a node to a Service of another class",
+        "1799449231, a late write is for a Service whose IP is in no valid pool",
+    })
+    void aRareExtendedHistoryBreaksNoPromise(long seed, String situation) {
+        assertEquals(
+                Optional.empty(),
+                check(seed, extendedHistory(seed), new SimulatedCluster(hasAnnotationCopies(seed))),
+                situation);
+    }
+
     private static boolean hasAnnotationCopies(long seed) {
         return seed % 4 != 0;
     }

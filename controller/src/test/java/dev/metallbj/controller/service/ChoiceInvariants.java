@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 final class ChoiceInvariants {
     private final SimulatedCluster cluster;
 
-    /** The IPs that nodes, gateways or Services of another class have had ever since the cluster last settled. */
-    private final Set<String> ownedIps = new HashSet<>();
+    /** The IPs that hosts, and that Services of another class, have had ever since the cluster last settled. */
+    private final Set<String> hostIps = new HashSet<>();
+
+    private final Set<String> otherClassIps = new HashSet<>();
 
     /** The IPs that the API servers' certificates listed when the cluster last settled. */
     private final Set<String> certificateIps = new HashSet<>();
@@ -43,8 +45,10 @@ final class ChoiceInvariants {
     }
 
     void ownedAddressesChanged() {
-        ownedIps.retainAll(currentlyOwned());
-        everSkipped.addAll(currentlyOwned());
+        hostIps.retainAll(currentHostIps());
+        otherClassIps.retainAll(currentOtherClassIps());
+        everSkipped.addAll(currentHostIps());
+        everSkipped.addAll(currentOtherClassIps());
         everSkipped.addAll(currentCertificate());
     }
 
@@ -53,7 +57,8 @@ final class ChoiceInvariants {
     }
 
     void forgetPast() {
-        ownedIps.addAll(currentlyOwned());
+        hostIps.addAll(currentHostIps());
+        otherClassIps.addAll(currentOtherClassIps());
         certificateIps.addAll(currentCertificate());
         everSkipped.clear();
         ownedAddressesChanged();
@@ -66,11 +71,12 @@ final class ChoiceInvariants {
     void assertNotSkipped(ServiceView service, String ip, Pool pool, boolean wasInHistory) {
         boolean listsServices =
                 currentCertificate().stream().filter(everUsed::contains).count() > 1;
-        boolean isSkipped = ownedIps.contains(ip) || certificateIps.contains(ip) && !wasInHistory && !listsServices;
+        boolean isOwned = hostIps.contains(ip) || otherClassIps.contains(ip);
+        boolean isSkipped = isOwned || certificateIps.contains(ip) && !wasInHistory && !listsServices;
         if (isSkipped
                 && !(RequestedAddresses.of(service) instanceof RequestedAddresses.Specific)
                 && service.annotations().allowSharedIp().isEmpty()) {
-            lastResorts += ownedIps.contains(ip) ? 1 : 0;
+            lastResorts += isOwned ? 1 : 0;
             certificateLastResorts += certificateIps.contains(ip) ? 1 : 0;
             List<String> ordinary = ipv4Addresses(pool)
                     .filter(other -> !everSkipped.contains(other))
@@ -117,15 +123,17 @@ final class ChoiceInvariants {
                 .toList();
     }
 
-    private List<String> currentlyOwned() {
+    private List<String> currentHostIps() {
         OwnedAddresses owned = cluster.ownedAddresses();
-        return Stream.concat(
-                        Stream.concat(owned.nodes().keySet().stream(), owned.gateways().stream())
-                                .map(IpAddress::toString),
-                        cluster.services.all().stream()
-                                .filter(service ->
-                                        !service.getSpec().loadBalancerClass().equals(cluster.lbClass))
-                                .flatMap(service -> ServiceViews.ingress(service).stream()))
+        return Stream.concat(owned.nodes().keySet().stream(), owned.gateways().stream())
+                .map(IpAddress::toString)
+                .toList();
+    }
+
+    private List<String> currentOtherClassIps() {
+        return cluster.services.all().stream()
+                .filter(service -> !service.getSpec().loadBalancerClass().equals(cluster.lbClass))
+                .flatMap(service -> ServiceViews.ingress(service).stream())
                 .toList();
     }
 }

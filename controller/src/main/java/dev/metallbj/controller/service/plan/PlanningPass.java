@@ -166,7 +166,11 @@ final class PlanningPass {
 
     /** Handles an invalid request. The Service keeps its IPs. */
     private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
-        if (kept.isEmpty()) {
+        boolean mayKeepMore = poolProblem.isPresent()
+                && !builder.hasConflictInValidPools()
+                && kept.filter(one -> one.addresses().containsAll(service.addresses()))
+                        .isEmpty();
+        if (kept.isEmpty() || mayKeepMore) {
             return builder.rejected(problem);
         }
         builder.addEvent(warning(EventReason.LOAD_BALANCER_FAILED, "invalid requested loadbalancer IPs: " + problem));

@@ -51,7 +51,8 @@ public final class LateWriteFence {
         boolean addsIp = plan.write()
                 .filter(write -> !service.ingress().containsAll(write.ingress()))
                 .isPresent();
-        boolean isSatisfied = plan.waiting().isEmpty()
+        boolean isSatisfied = plan.after().isPresent()
+                && plan.waiting().isEmpty()
                 && service.condition()
                         .filter(condition -> !condition.isComplete())
                         .isEmpty();
