@@ -120,7 +120,7 @@ public final class Allocator {
         return skipped;
     }
 
-    /** Returns a counter that changes whenever an IP of a pool begins or ceases to be skipped. */
+    /** Returns a counter that changes whenever an IP of a pool begins or ceases to be skipped, or can be shared. */
     public int skippedChanges() {
         return skippedChanges;
     }
@@ -163,6 +163,9 @@ public final class Allocator {
             setDisputed(
                     now,
                     listed.stream().filter(ip -> !useOf(ip).admits(request)).toList());
+        }
+        if (!request.sharing().key().isEmpty() && listed.stream().anyMatch(skipped::contains)) {
+            skippedChanges++;
         }
         left.removeIf(address -> isSameUser && addresses.contains(address));
         return new OccupancyChange(service, withPools(left), conflictingServices(request, listed));

@@ -129,6 +129,7 @@ class AllocationHistoryTest {
         "1799436769, a malformed request meets a removed range while a pool is invalid",
         "1799438615, an IP passes from a node to a Service of another class",
         "1799449231, a late write is for a Service whose IP is in no valid pool",
+        "1799464070, a skipped IP becomes available for sharing",
     })
     void aRareExtendedHistoryBreaksNoPromise(long seed, String situation) {
         assertEquals(
