@@ -130,6 +130,7 @@ class AllocationHistoryTest {
         "1799438615, an IP passes from a node to a Service of another class",
         "1799449231, a late write is for a Service whose IP is in no valid pool",
         "1799464070, a skipped IP becomes available for sharing",
+        "1799470405, another Service takes the last IPv6 address of an invalid pool",
     })
     void aRareExtendedHistoryBreaksNoPromise(long seed, String situation) {
         assertEquals(

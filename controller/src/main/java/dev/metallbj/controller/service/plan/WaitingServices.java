@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,16 @@ public final class WaitingServices {
         plan.before()
                 .filter(_ -> plan.released())
                 .ifPresent(old -> old.addresses().forEach(address -> released.put(address, old.pool())));
-        return woken(service.key(), released, before, plan.waiting());
+        List<ServiceKey> woken = woken(service.key(), released, before, plan.waiting());
+        if (forInvalidPools.isEmpty() || plan.after().isEmpty() || plan.after().equals(plan.before())) {
+            return woken;
+        }
+        // The invalid pool may now be too full to be worth waiting for.
+        return Stream.concat(
+                        woken.stream(),
+                        forInvalidPools.stream().sorted(OLDEST_FIRST).map(Waiter::service))
+                .filter(other -> !other.equals(service.key()))
+                .toList();
     }
 
     /** Returns the pending Services that may benefit from a stored change, in the order in which to plan them. */
