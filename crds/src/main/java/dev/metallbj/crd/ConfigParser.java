@@ -14,7 +14,6 @@ import dev.metallbj.config.address.AddressOverlaps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,14 @@ import java.util.Set;
  * <p>Stateless and thread-safe. The caller passes only objects from that namespace, in any order.
  */
 public final class ConfigParser {
+    /**
+     * The pools of a configuration that may be invalid as a whole.
+     *
+     * @param valid the pools that are valid and overlap no other
+     * @param invalid the other pools that Services may depend on, sorted by name
+     */
+    public record PartialPools(Config valid, List<InvalidPool> invalid) {}
+
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> poolNames = new HashSet<>();
@@ -84,26 +91,11 @@ public final class ConfigParser {
         return new Config(readPools, usable, !parser.problems.isEmpty());
     }
 
-    /** Returns the pools that are valid and overlap no other, whether that is valid or not. */
-    public static Config parseAssignable(Collection<IPAddressPool> pools) {
-        Map<String, Pool> valid = new HashMap<>();
-        List<AddressOverlaps.Entry> entries = new ArrayList<>();
-        for (IPAddressPool resource : pools) {
-            List<ConfigProblem> found = new ArrayList<>();
-            Pool pool = new PoolReader(resource, new ProblemList(resource.describe(), found)).read(entries);
-            if (found.isEmpty()) {
-                valid.put(resource.describe(), pool);
-            }
-        }
-        valid.keySet().removeAll(AddressOverlaps.findPools(entries));
-        return new Config(List.copyOf(valid.values()), List.of());
-    }
-
     /**
-     * Returns the pools that {@link #parseAssignable} omits, by name. A new pool without a valid entry is left out
-     * unless it is reserved, because no Service can depend on it yet.
+     * Separates the pools that are valid and overlap no other from the invalid ones. A new pool without a valid entry is
+     * in neither group unless it is reserved, because no Service can depend on it yet.
      */
-    public static List<InvalidPool> parseInvalid(Collection<IPAddressPool> pools) {
+    public static PartialPools parsePartially(Collection<IPAddressPool> pools) {
         record Read(IPAddressPool resource, PoolReader reader, Pool pool, int problems) {}
         List<Read> all = new ArrayList<>();
         List<AddressOverlaps.Entry> entries = new ArrayList<>();
@@ -113,6 +105,7 @@ public final class ConfigParser {
             all.add(new Read(resource, reader, reader.read(entries), found.size()));
         }
         Set<String> overlapping = AddressOverlaps.findPools(entries);
+        List<Pool> valid = new ArrayList<>();
         List<InvalidPool> invalid = new ArrayList<>();
         for (Read read : all) {
             boolean overlaps = overlapping.contains(read.resource().describe());
@@ -120,14 +113,16 @@ public final class ConfigParser {
             boolean isNeeded = wasEdited
                     || !read.pool().ranges().isEmpty()
                     || read.pool().serviceAllocation().isPresent();
-            if (read.problems() > 0 ? isNeeded : overlaps) {
+            if (read.problems() == 0 && !overlaps) {
+                valid.add(read.pool());
+            } else if (isNeeded) {
                 boolean assigns = !overlaps
                         && !read.pool().ranges().isEmpty()
                         && read.problems() == read.reader().malformedEntries().size();
                 invalid.add(new InvalidPool(read.pool(), read.reader().malformedFamilies(), assigns));
             }
         }
-        return invalid;
+        return new PartialPools(new Config(valid, List.of()), invalid);
     }
 
     /** Returns the problems of an advertisement, which do not depend on other objects. */

@@ -32,7 +32,7 @@ public sealed interface ParsedConfig {
     }
 
     /**
-     * An invalid configuration. The controller then uses {@link ConfigParser#parseAssignable}, and speakers use
+     * An invalid configuration. The controller then uses {@link ConfigParser#parsePartially}, and speakers use
      * {@link ConfigParser#parseUsable}.
      *
      * @param problems all problems found, so that users can fix them in one step; never empty

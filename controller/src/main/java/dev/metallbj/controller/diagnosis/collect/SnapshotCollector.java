@@ -146,7 +146,7 @@ public final class SnapshotCollector {
     private List<String> invalidPools() {
         List<IPAddressPool> pools =
                 caches.pools().error().isEmpty() ? List.of() : caches.pools().cachedPools();
-        Config assignable = ConfigParser.parseAssignable(pools);
+        Config assignable = ConfigParser.parsePartially(pools).valid();
         return pools.stream()
                 .map(pool -> pool.getMetadata().getName())
                 .filter(name -> assignable.pool(name).isEmpty())

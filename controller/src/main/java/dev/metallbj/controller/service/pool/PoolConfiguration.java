@@ -4,6 +4,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.InvalidPool;
 import dev.metallbj.config.Pool;
 import dev.metallbj.crd.ConfigParser;
+import dev.metallbj.crd.ConfigParser.PartialPools;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
 import java.util.List;
@@ -33,14 +34,15 @@ public record PoolConfiguration(
             ParsedConfig parsed,
             Supplier<Map<String, Map<String, String>>> namespaces,
             List<Pool> expected) {
-        Config config =
-                parsed instanceof ParsedConfig.Valid valid ? valid.config() : ConfigParser.parseAssignable(pools);
+        PartialPools parts = parsed instanceof ParsedConfig.Valid valid
+                ? new PartialPools(valid.config(), List.of())
+                : ConfigParser.parsePartially(pools);
         Optional<String> problem =
                 parsed instanceof ParsedConfig.Invalid invalid ? Optional.of(invalid.summary()) : Optional.empty();
-        List<InvalidPool> invalid = problem.isPresent() ? ConfigParser.parseInvalid(pools) : List.of();
-        boolean needsNamespaces =
-                needsNamespaces(config) || needsNamespaces(invalid.stream().map(InvalidPool::pool));
-        return new PoolConfiguration(config, needsNamespaces ? namespaces.get() : Map.of(), problem, expected, invalid);
+        boolean needsNamespaces = needsNamespaces(parts.valid())
+                || needsNamespaces(parts.invalid().stream().map(InvalidPool::pool));
+        return new PoolConfiguration(
+                parts.valid(), needsNamespaces ? namespaces.get() : Map.of(), problem, expected, parts.invalid());
     }
 
     /** Returns the valid pools, and the valid entries of the pools that have no other fault than malformed ones. */
