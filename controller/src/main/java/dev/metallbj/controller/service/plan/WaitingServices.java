@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,26 +72,17 @@ public final class WaitingServices {
         plan.before()
                 .filter(_ -> plan.released())
                 .ifPresent(old -> old.addresses().forEach(address -> released.put(address, old.pool())));
-        List<ServiceKey> woken = woken(service.key(), released, before, plan.waiting());
-        if (forInvalidPools.isEmpty() || plan.after().isEmpty() || plan.after().equals(plan.before())) {
-            return woken;
-        }
-        // The invalid pool may now be too full to be worth waiting for.
-        return Stream.concat(
-                        woken.stream(),
-                        forInvalidPools.stream().sorted(OLDEST_FIRST).map(Waiter::service))
-                .filter(other -> !other.equals(service.key()))
-                .toList();
+        return woken(service.key(), released, !plan.after().equals(plan.before()), before, plan.waiting());
     }
 
     /** Returns the pending Services that may benefit from a stored change, in the order in which to plan them. */
     public List<ServiceKey> afterChange(OccupancyChange change) {
-        return woken(change.service(), change.released(), null, Optional.empty());
+        return woken(change.service(), change.released(), false, null, Optional.empty());
     }
 
     /** Like {@link #afterChange}, but for a deleted Service. */
     public List<ServiceKey> afterDeletion(OccupancyChange change) {
-        return woken(change.service(), change.released(), remove(change.service()), Optional.empty());
+        return woken(change.service(), change.released(), false, remove(change.service()), Optional.empty());
     }
 
     /** Returns what the Service waits for; empty if it is not pending. */
@@ -151,9 +141,17 @@ public final class WaitingServices {
     }
 
     private List<ServiceKey> woken(
-            ServiceKey service, Map<IpAddress, String> released, @Nullable Waiter before, Optional<Waiting> now) {
+            ServiceKey service,
+            Map<IpAddress, String> released,
+            boolean isReassigned,
+            @Nullable Waiter before,
+            Optional<Waiting> now) {
         NavigableSet<Waiter> woken = new TreeSet<>(WAKE_ORDER);
         released.forEach((address, pool) -> wake(address, pool, woken));
+        if (isReassigned || !released.isEmpty()) {
+            // An earlier pool may now have a free IP, or the invalid pool may be too full to be worth waiting for.
+            woken.addAll(forInvalidPools);
+        }
         if (before != null && before.waiting() instanceof Waiting.ForPools awaited && !awaited.shares()) {
             for (String pool : awaited.pools()) {
                 if (!isStillQueued(now, awaited, pool)) {
@@ -167,7 +165,6 @@ public final class WaitingServices {
 
     private void wake(IpAddress address, String pool, Set<Waiter> woken) {
         woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
-        woken.addAll(forInvalidPools);
         wakeFirst(pool, EnumSet.allOf(Families.class), woken);
         for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
             if (queue.awaited.shares()) {
