@@ -53,10 +53,8 @@ final class PlanBuilder {
 
     Plan rejected(Waiting waiting, String problem) {
         // A request can also be inconsistent only because its pool is invalid, which must not cost an IP.
-        boolean mayDependOnPools = waiting instanceof Waiting.ForCorrection
-                ? !service.ingress().isEmpty()
-                : !(waiting instanceof Waiting.ForAddresses)
-                        || !service.ingress().isEmpty();
+        boolean mayDependOnPools = !service.ingress().isEmpty()
+                || !(waiting instanceof Waiting.ForCorrection || waiting instanceof Waiting.ForAddresses);
         if (poolProblem.isPresent() && mayDependOnPools) {
             return waitForValidPools(
                     waiting, PlanMessages.invalidPools(poolProblem.get(), allocator.hasPools() ? problem : ""));
@@ -71,9 +69,8 @@ final class PlanBuilder {
         return pending(waiting, message);
     }
 
-    /** The corrected pools may satisfy the request, so the Service keeps its IPs unless another Service holds them. */
     private Plan waitForValidPools(Waiting waiting, String message) {
-        boolean keeps = !service.ingress().isEmpty() && !hasConflictInValidPools();
+        boolean keeps = !service.ingress().isEmpty() && awaitsValidPools();
         if (keeps) {
             allocator.unassign(key);
             events.clear();
@@ -89,11 +86,15 @@ final class PlanBuilder {
         return keeps ? onlyCondition(condition, Optional.of(awaited)) : pending(awaited, condition);
     }
 
-    /** As in {@link #kept}, conflicts on IPs outside the valid pools are left for later. */
-    boolean hasConflictInValidPools() {
+    /**
+     * Returns whether an invalid pool protects the Service's IPs, because the corrected pools may satisfy its request. A
+     * conflict with another Service ends the protection, but as in {@link #kept}, only on IPs of the valid pools.
+     */
+    boolean awaitsValidPools() {
         AllocationRequest request = service.allocationRequest();
-        return !allocator.mayShare(request, service.addresses())
-                && allocator.allowedPoolOf(request, service.addresses()).isPresent();
+        return poolProblem.isPresent()
+                && (allocator.mayShare(request, service.addresses())
+                        || allocator.allowedPoolOf(request, service.addresses()).isEmpty());
     }
 
     ServiceEvent allocationFailed(String message) {

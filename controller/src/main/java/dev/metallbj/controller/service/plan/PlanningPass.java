@@ -166,8 +166,7 @@ final class PlanningPass {
 
     /** Handles an invalid request. The Service keeps its IPs. */
     private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
-        boolean mayKeepMore = poolProblem.isPresent()
-                && !builder.hasConflictInValidPools()
+        boolean mayKeepMore = builder.awaitsValidPools()
                 && kept.filter(one -> one.addresses().containsAll(service.addresses()))
                         .isEmpty();
         if (kept.isEmpty() || mayKeepMore) {
@@ -270,8 +269,7 @@ final class PlanningPass {
         if (delayed.isPresent()) {
             return delayed.get();
         }
-        boolean mayDependOnPools = poolProblem.isPresent()
-                && !builder.hasConflictInValidPools()
+        boolean mayDependOnPools = builder.awaitsValidPools()
                 && !(waiting instanceof Waiting.ForAddresses
                         && allocator.allowedPoolOf(request, current).isPresent());
         Optional<Assignment> kept = mayDependOnPools
