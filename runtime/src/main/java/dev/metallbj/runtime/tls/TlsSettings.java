@@ -105,7 +105,7 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
                     .addKeyValue("suites", disabled)
                     .log("this JDK has disabled some cipher suites in --"
                             + CommonFlags.TLS_CIPHER_SUITES.name()
-                            + "; only the others and TLS 1.3 are offered");
+                            + "; only the other cipher suites and TLS 1.3 are offered");
         }
         return List.copyOf(suites);
     }

@@ -34,9 +34,8 @@ public final class GossipCarrier {
 
     /** Checks the carrier. Call it at the start of each iteration. */
     public void poll(GroupSnapshot group, long now) {
-        // Gossip responds as soon as the carrier is back, and reports the closed interface until the rejoin begins.
-        // That
-        // moves the IPs off a flapping link, but after one long loss it would move them off a node that has recovered.
+        // Once the carrier is back, gossip reports the closed interface until the rejoin begins. That moves the IPs
+        // off a flapping link, but after one long loss it would move them off a node that has recovered.
         boolean isLongLoss = carrierLost && now - lostAt > failoverTime;
         if ((isLongLoss || now - nextPoll >= 0) && group.phase() != Phase.OFF) {
             nextPoll = now + POLL_INTERVAL;
