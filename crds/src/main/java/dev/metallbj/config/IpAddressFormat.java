@@ -1,6 +1,7 @@
 package dev.metallbj.config;
 
-import java.net.InetAddress;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,7 +21,9 @@ final class IpAddressFormat {
             return Optional.empty();
         }
         try {
-            byte[] bytes = InetAddress.ofLiteral(text).getAddress();
+            // InetAddress.ofLiteral would create an exception for each IPv6 address, because it tries IPv4 first.
+            byte[] bytes =
+                    (text.contains(":") ? Inet6Address.ofLiteral(text) : Inet4Address.ofLiteral(text)).getAddress();
             return Optional.of(IpAddress.ofBytes(bytes, 0, bytes.length));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
