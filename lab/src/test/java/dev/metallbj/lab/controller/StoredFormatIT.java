@@ -3,6 +3,7 @@ package dev.metallbj.lab.controller;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Starts the controller on Services in each stored format. docs/development/releasing.md lists the formats. */
+/** Starts the controller on objects that old builds stored. docs/development/releasing.md lists the formats. */
 class StoredFormatIT {
     private static final String SHOP = "shop";
     private static final String HOME = "metallb.io/Home";
@@ -22,15 +23,20 @@ class StoredFormatIT {
     void servicesOfEveryFormatKeepTheirIpsHistoryAndHomeNode() throws IOException {
         try (ControllerCluster cluster = ControllerCluster.start()) {
             cluster.createNamespace(SHOP);
-            for (String node : List.of("a", "b")) {
+            for (String node : List.of("node-a", "node-b")) {
                 SpeakerNodes.createNode(cluster, node);
                 SpeakerNodes.createSpeakerPod(cluster, node, "0.8.9");
             }
             SpeakerNodes.advertiseAll(cluster);
             cluster.applyPool("green", "192.0.2.10-192.0.2.30");
-            storeServices(cluster);
+            storeObjects(cluster);
+            var secret = cluster.client()
+                    .secrets()
+                    .inNamespace(ControllerCluster.SYSTEM)
+                    .withName("memberlist");
+            Map<String, String> key = secret.require().getData();
 
-            cluster.runController();
+            cluster.runController("--ml-secret-name=memberlist");
 
             cluster.awaitIps(SHOP, "format-2-pending", "192.0.2.23");
             Map.of(
@@ -46,7 +52,7 @@ class StoredFormatIT {
             for (String name : List.of("format-3", "format-6", "rolled-back")) {
                 await(
                         "the home of " + name,
-                        () -> cluster.conditionMessage(SHOP, name, HOME).equals("b@7"));
+                        () -> cluster.conditionMessage(SHOP, name, HOME).equals("node-b@7"));
             }
             await(
                     "the leftover conditions are removed",
@@ -56,16 +62,20 @@ class StoredFormatIT {
                             .isEmpty());
             Map.of("format-1", 21, "format-2", 22, "format-3", 24, "format-6", 26, "rolled-back", 29)
                     .forEach((name, host) -> assertEquals(List.of("192.0.2." + host), cluster.ips(SHOP, name), name));
+            assertEquals(1, cluster.lease().orElseThrow().getSpec().getLeaseTransitions());
+            assertEquals(key, secret.require().getData());
         }
     }
 
     /** The API server ignores the status of a new object, so that is written separately. */
-    private static void storeServices(ControllerCluster cluster) throws IOException {
+    private static void storeObjects(ControllerCluster cluster) throws IOException {
         var client = cluster.client();
         try (InputStream in = StoredFormatIT.class.getResourceAsStream("stored-services.yaml")) {
             for (Object item : client.getKubernetesSerialization().<List<?>>unmarshal(in)) {
-                Service service = (Service) item;
-                client.resource(service).create();
+                client.resource((HasMetadata) item).create();
+                if (!(item instanceof Service service)) {
+                    continue;
+                }
                 client.resource(service)
                         .subresource("status")
                         .patch(
