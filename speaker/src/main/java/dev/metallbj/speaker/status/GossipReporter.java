@@ -32,7 +32,8 @@ public final class GossipReporter {
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     /**
-     * A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps from the second death on, so that it ends at once after a single outage.
+     * A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps
+     * from the second death on, so that it ends at once after a single outage.
      */
     private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
 
