@@ -4,6 +4,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Allocator.PoolChange;
+import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.OccupancyChange;
 import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.PoolCounters;
@@ -81,6 +82,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     // The times for which a timer is already scheduled.
     private final Set<Long> gracePeriodEnds = new HashSet<>();
     private int skippedChanges;
+    // An invalid pool that has assigned an IP may now be too full to be worth waiting for.
+    private boolean hasInvalidPoolAssigned;
     private boolean refillScheduled;
     private boolean suspended;
     private Phase phase = Phase.WITHOUT_CONFIGURATION;
@@ -349,7 +352,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     /** Queues the Services whose plans depend on the plans of all others, or on the skipped IPs. */
     private void queueAffectedServices() {
-        if (skippedChanges != allocator.skippedChanges()) {
+        if (hasInvalidPoolAssigned || skippedChanges != allocator.skippedChanges()) {
+            hasInvalidPoolAssigned = false;
             skippedChanges = allocator.skippedChanges();
             workQueue.addAll(waiting.all());
         }
@@ -476,6 +480,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         Plan plan = planner.plan(view, thread.nanoTime(), swaps.startsSwap(view));
         plan.before().ifPresent(before -> homes.forgetUnassigned(before.addresses()));
         wake(waiting.after(view, plan));
+        hasInvalidPoolAssigned |= !plan.after().equals(plan.before())
+                && plan.after()
+                        .map(Assignment::pool)
+                        .filter(allocator::isInvalidPool)
+                        .isPresent();
         swaps.after(view, plan);
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForGracePeriod grace) {
             reconcileAgainAt(grace.until());
@@ -483,10 +492,10 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return plan;
     }
 
-    /** Services that wait for a particular IP go ahead of those already queued, which could otherwise take it. */
+    /** Services with precedence go ahead of those already queued, which could otherwise take their IPs. */
     private void wake(List<ServiceKey> woken) {
         workQueue.addAll(woken);
-        woken.reversed().stream().filter(waiting::waitsForAddress).forEach(workQueue::addFirst);
+        woken.reversed().stream().filter(waiting::hasPrecedence).forEach(workQueue::addFirst);
     }
 
     /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */

@@ -8,6 +8,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds Services that wait for each other's IPs (behaviour 4.2). Each keeps its IP until its request can be met, so one
@@ -23,6 +26,9 @@ import java.util.function.Function;
  * reconciler thread.
  */
 public final class SwapFinder {
+    /** Services without a sharing key that are interchangeable, so that one search serves them all. */
+    private record Peers(Waiting.ForPools awaited, boolean isInSwap) {}
+
     private final Allocator allocator;
     private final WaitingServices waiting;
     private final Function<ServiceKey, Optional<ServiceView>> services;
@@ -72,8 +78,9 @@ public final class SwapFinder {
             return List.of();
         }
         Map<ServiceKey, List<ServiceKey>> holders = new TreeMap<>();
+        Map<Peers, List<IpAddress>> ipsOfPeers = new HashMap<>();
         leaving.forEach((key, service) -> {
-            List<IpAddress> wanted = uncontestedIps(service);
+            List<IpAddress> wanted = uncontestedIps(service, ipsOfPeers);
             holders.put(key, allocator.conflictingServices(service.allocationRequest(), wanted));
         });
         // A Service stays only while all that it waits for is held by Services that stay.
@@ -83,6 +90,7 @@ public final class SwapFinder {
             Set<ServiceKey> remaining = Set.copyOf(holders.keySet());
             holders.values().removeIf(others -> others.isEmpty() || !remaining.containsAll(others));
         } while (holders.size() < size);
+        holders.keySet().forEach(waiting::enterSwap);
 
         Map<ServiceKey, Long> before = starters;
         starters = new HashMap<>();
@@ -98,35 +106,64 @@ public final class SwapFinder {
         return changed.stream().distinct().sorted().toList();
     }
 
-    /** Returns the IPs that would meet the Service's request; empty if another Service could get one of them first. */
-    private List<IpAddress> uncontestedIps(ServiceView service) {
+    /** Returns the IPs whose release would meet the Service's request; empty if other Services could take them all. */
+    private List<IpAddress> uncontestedIps(ServiceView service, Map<Peers, List<IpAddress>> ipsOfPeers) {
         return switch (waiting.waiting(service.key()).orElseThrow()) {
             case Waiting.ForAddresses(List<IpAddress> addresses) when isUncontested(service, addresses) -> addresses;
-            case Waiting.ForPools awaited
-            when !waiting.isPoolAwaitedByOther(service.annotations().addressPool(), service.key()) ->
-                leaving.values().stream()
-                        .map(ServiceView::addresses)
-                        .filter(addresses -> allocator
-                                        .allowedPoolOf(service.allocationRequest(), addresses)
-                                        .filter(awaited.pools()::contains)
-                                        .isPresent()
-                                && (awaited.families().preferDual()
-                                        || awaited.families().sameAs(Families.of(addresses)))
-                                && isUncontested(service, addresses))
-                        .findFirst()
-                        .orElse(List.of());
+            case Waiting.ForPools awaited when awaited.shares() -> ipsInPool(service, awaited);
+
+            case Waiting.ForPools awaited ->
+                ipsOfPeers.computeIfAbsent(
+                        new Peers(awaited, waiting.isInSwap(service.key())), _ -> ipsInPool(service, awaited));
             default -> List.of();
         };
     }
 
+    /** Returns enough IPs of leaving Services for this Service and all that could take one before it, or none. */
+    private List<IpAddress> ipsInPool(ServiceView service, Waiting.ForPools awaited) {
+        String pool = service.annotations().addressPool();
+        boolean admitsRivals = !awaited.shares() && !awaited.families().preferDual();
+        Predicate<ServiceKey> needsTheSame = rival -> admitsRivals
+                && leaving.containsKey(rival)
+                && waiting.waiting(rival).equals(Optional.of(awaited));
+        if (!rivals(service, waiting.waitingForPool(pool)).allMatch(needsTheSame)) {
+            return List.of();
+        }
+        long needed = 1 + rivals(service, waiting.waitingForPool(pool)).count();
+        List<List<IpAddress>> found = leaving.values().stream()
+                // A swap that has begun keeps its members.
+                .sorted(Comparator.comparing(holder -> !waiting.isInSwap(holder.key())))
+                .map(ServiceView::addresses)
+                .filter(addresses -> allocator
+                                .allowedPoolOf(service.allocationRequest(), addresses)
+                                .filter(awaited.pools()::contains)
+                                .isPresent()
+                        && (awaited.families().preferDual()
+                                || awaited.families().sameAs(Families.of(addresses)))
+                        && isUncontested(service, addresses))
+                .distinct()
+                .limit(needed)
+                .toList();
+        List<IpAddress> all = found.stream().flatMap(List::stream).toList();
+        // Two dual-stack Services can share only one of their IPs.
+        return found.size() == needed && Set.copyOf(all).size() == all.size() ? all : List.of();
+    }
+
     private boolean isUncontested(ServiceView service, List<IpAddress> addresses) {
+        return rivals(service, addresses.stream().flatMap(address -> waiting.waitingFor(address).stream()))
+                .findAny()
+                .isEmpty();
+    }
+
+    /** Returns the other Services that could get an IP before this one, and cannot share it. */
+    private Stream<ServiceKey> rivals(ServiceView service, Stream<ServiceKey> waiters) {
         AllocationRequest own = service.allocationRequest();
-        return addresses.stream()
-                .flatMap(address -> waiting.waitingFor(address).stream())
-                .filter(other -> !other.equals(service.key()))
+        boolean isInSwap = waiting.isInSwap(service.key());
+        return waiters.filter(other -> !other.equals(service.key()) && (!isInSwap || waiting.isInSwap(other)))
                 .flatMap(other -> services.apply(other).stream())
                 .map(ServiceView::allocationRequest)
-                .allMatch(other ->
-                        other.sharing().sharesWith(own.sharing()) && Collections.disjoint(other.ports(), own.ports()));
+                .filter(other ->
+                        !other.sharing().sharesWith(own.sharing()) || !Collections.disjoint(other.ports(), own.ports()))
+                .map(AllocationRequest::service);
     }
 }
