@@ -111,7 +111,6 @@ public final class SwapFinder {
         return switch (waiting.waiting(service.key()).orElseThrow()) {
             case Waiting.ForAddresses(List<IpAddress> addresses) when isUncontested(service, addresses) -> addresses;
             case Waiting.ForPools awaited when awaited.shares() -> ipsInPool(service, awaited);
-
             case Waiting.ForPools awaited ->
                 ipsOfPeers.computeIfAbsent(
                         new Peers(awaited, waiting.isInSwap(service.key())), _ -> ipsInPool(service, awaited));
