@@ -142,7 +142,7 @@ public final class Allocator {
      * conflict with a status that was recorded earlier, this Service is the one that may not keep them.
      *
      * @param listed the IPs in its status
-     * @param sent the IPs of a write that may have replaced this revision
+     * @param sent the IPs of a write that may have replaced this revision, or that a swap will send
      */
     public OccupancyChange record(AllocationRequest request, List<IpAddress> listed, List<IpAddress> sent) {
         ServiceKey service = request.service();

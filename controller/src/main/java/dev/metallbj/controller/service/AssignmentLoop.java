@@ -12,7 +12,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.service.plan.SwapFinder;
+import dev.metallbj.controller.service.plan.SwapCoordinator;
 import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.plan.WaitingServices;
 import dev.metallbj.controller.service.pool.PoolConfiguration;
@@ -63,7 +63,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final Allocator allocator;
     private final ServicePlanner planner;
     private final WaitingServices waiting = new WaitingServices();
-    private final SwapFinder swaps;
+    private final SwapCoordinator swaps;
     private final LateWriteFence fence;
     private final LatestServiceCache services;
     private final Scheduler thread;
@@ -136,8 +136,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         this.legacyConfig = new LegacyConfigLookup(legacyConfigMap, thread, this::legacyConfigChecked);
         this.reporter = reporter;
         this.onChange = onChange;
-        this.swaps =
-                new SwapFinder(allocator, waiting, key -> services.latest(key).map(ServiceViews::of));
+        this.swaps = new SwapCoordinator(allocator);
         this.fence = new LateWriteFence(mayHaveLateWrites);
     }
 
@@ -352,8 +351,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     /** Queues the Services whose plans depend on the plans of all others, or on the skipped IPs. */
     private void queueAffectedServices() {
-        if (hasInvalidPoolAssigned || skippedChanges != allocator.skippedChanges()) {
+        if (hasInvalidPoolAssigned) {
             hasInvalidPoolAssigned = false;
+            workQueue.addAll(waiting.waitingForInvalidPools());
+        }
+        if (skippedChanges != allocator.skippedChanges()) {
             skippedChanges = allocator.skippedChanges();
             workQueue.addAll(waiting.all());
         }
@@ -433,10 +435,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
         uids.put(key, uid);
         fence.record(service);
-        OccupancyChange change = planner.record(service, writes.sentIps(service));
+        OccupancyChange change = planner.record(service, writes.sentIps(service), swaps.roleOf(service));
         homes.forgetUnassigned(change.released().keySet());
         workQueue.addAll(change.conflicting());
         wake(waiting.afterChange(change));
+        workQueue.addAll(swaps.waitingFor(change.released().keySet()));
     }
 
     /**
@@ -477,7 +480,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     private Plan plan(ServiceView view) {
-        Plan plan = planner.plan(view, thread.nanoTime(), swaps.startsSwap(view));
+        Plan plan = planner.plan(view, thread.nanoTime(), swaps.roleOf(view));
         plan.before().ifPresent(before -> homes.forgetUnassigned(before.addresses()));
         wake(waiting.after(view, plan));
         hasInvalidPoolAssigned |= !plan.after().equals(plan.before())
@@ -492,10 +495,10 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return plan;
     }
 
-    /** Services with precedence go ahead of those already queued, which could otherwise take their IPs. */
+    /** Services that wait for a particular IP go ahead of those already queued, which could otherwise take it. */
     private void wake(List<ServiceKey> woken) {
         workQueue.addAll(woken);
-        woken.reversed().stream().filter(waiting::hasPrecedence).forEach(workQueue::addFirst);
+        woken.reversed().stream().filter(waiting::waitsForAddress).forEach(workQueue::addFirst);
     }
 
     /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
@@ -515,6 +518,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         uids.remove(key);
         OccupancyChange change = planner.forget(key);
         wake(waiting.afterDeletion(change));
+        workQueue.addAll(swaps.waitingFor(change.released().keySet()));
         homes.forgetUnassigned(change.released().keySet());
         homes.forget(key);
         swaps.forget(key);

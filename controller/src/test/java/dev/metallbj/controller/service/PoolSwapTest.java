@@ -18,8 +18,17 @@ import org.junit.jupiter.api.Test;
 class PoolSwapTest {
     private static final int SEEDS = Integer.getInteger("swaps", 50);
 
-    /** @param key the sharing key; empty if it has none */
-    private record Move(TestService service, String key, int from, int to) {
+    /**
+     * A Service and the pools that it requests.
+     *
+     * @param key the sharing key; empty if it has none
+     * @param ip the IP that it requests in the second pool; empty for any
+     */
+    private record Move(TestService service, String key, int from, int to, String ip) {
+        Move(TestService service, String key, int from, int to) {
+            this(service, key, from, to, "");
+        }
+
         TestService in(int pool) {
             String name = "pool-" + pool;
             return service.annotated(
@@ -58,7 +67,7 @@ class PoolSwapTest {
 
     @Test
     void noServiceEndsWithoutAnIpIfThePoolsAreTooSmallForTheRequests() {
-        // With the last three seeds, another request arrives after a Service has released its IP for a swap.
+        // With the last three seeds, a competing request arrives during a swap.
         for (int seed : IntStream.concat(IntStream.range(0, SEEDS), IntStream.of(106, 210, 505))
                 .toArray()) {
             Random random = new Random(seed);
@@ -70,10 +79,30 @@ class PoolSwapTest {
                     moves.add(new Move(service(random).port(25), key, ip / 2, random.nextInt(3)));
                 }
             }
-            SimulatedCluster cluster = run(moves, 2, random);
-            for (Move move : moves) {
-                assertEquals(1, cluster.ips(move.service()).size(), "seed " + seed);
+            assertAllHaveAnIp(seed, moves, run(moves, 2, random));
+        }
+    }
+
+    @Test
+    void noServiceEndsWithoutAnIpIfRequestsForIpsAndPoolsCompete() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Random random = new Random(seed);
+            List<Move> moves = new ArrayList<>();
+            for (int i = 0; i < 8; i++) {
+                // The last two Services share the IPs of others.
+                int from = i % 3;
+                String key = i < 2 || i > 5 ? "key" : "";
+                int to = random.nextInt(3);
+                String ip = random.nextBoolean() ? "192.0.2." + (to + 1) + (1 + random.nextInt(2)) : "";
+                moves.add(new Move(service(random).port(i < 6 ? 80 : 25), key, from, to, ip));
             }
+            assertAllHaveAnIp(seed, moves, run(moves, 2, random));
+        }
+    }
+
+    private static void assertAllHaveAnIp(int seed, List<Move> moves, SimulatedCluster cluster) {
+        for (Move move : moves) {
+            assertEquals(1, cluster.ips(move.service()).size(), "seed " + seed);
         }
     }
 
@@ -93,7 +122,7 @@ class PoolSwapTest {
         if (random.nextBoolean()) {
             cluster.hold(Delay.SERVICE_WATCH);
         }
-        edits.forEach(move -> cluster.apply(move.in(move.to())));
+        edits.forEach(move -> cluster.apply(move.in(move.to()).requests(move.ip())));
         cluster.settle();
         return cluster;
     }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
@@ -352,17 +353,66 @@ class SafeDefaultsTest {
         }
 
         @Test
-        void aSwapWaitsWhileAThirdServiceCouldTakeOneOfTheIps() {
+        void anOlderPendingServiceTakesNoIpFromAnExchangeOfPools() {
+            cluster.setPools(pool("one", "192.0.2.1/32"), pool("two", "192.0.2.2/32"));
+            Stream.of(web, other, svc("third").created(0)).forEach(cluster::apply);
+            cluster.apply(web.annotated(Map.of(Step.REQUESTED_POOL, "two")));
+            assertEquals(List.of("192.0.2.1"), cluster.apply(other.annotated(Map.of(Step.REQUESTED_POOL, "one"))));
+            assertEquals(List.of("192.0.2.2"), cluster.ips(web));
+        }
+
+        @Test
+        void aPendingServiceGetsAReservedIpAfterItsSwapIsCanceled() {
+            cluster.setPools(pool("lan", "192.0.2.1-192.0.2.2"));
+            TestService third = svc("third").created(0);
+            Stream.of(web, other, third).forEach(cluster::apply);
+            cluster.hold(Delay.REQUESTS);
+            cluster.apply(web.requests("192.0.2.2"));
+            cluster.apply(other.requests("192.0.2.1"));
+            cluster.apply(other.requests("192.0.2.2"));
+            cluster.delete(web.key());
+            cluster.settle();
+            assertEquals(List.of("192.0.2.2"), cluster.ips(other));
+            assertEquals(List.of("192.0.2.1"), cluster.ips(third));
+        }
+
+        @ParameterizedTest
+        @CsvSource({"2001:db8::2, 2001:db8::1", "2001:db8::1, 2001:db8::2"})
+        void dualStackServicesSwapOneOrBothIps(String webV6, String otherV6) {
+            cluster.setPools(pool("lan", "192.0.2.1-192.0.2.2", "2001:db8::1-2001:db8::2"));
+            Function<String, Map<String, String>> ips = list -> Map.of(Step.REQUESTED_IPS, list);
+            cluster.apply(web.requireDual().annotated(ips.apply("192.0.2.1,2001:db8::1")));
+            cluster.apply(other.requireDual().annotated(ips.apply("192.0.2.2,2001:db8::2")));
+            cluster.apply(svc("third").created(0));
+            cluster.apply(web.requireDual().annotated(ips.apply("192.0.2.2," + webV6)));
+            cluster.apply(other.requireDual().annotated(ips.apply("192.0.2.1," + otherV6)));
+            assertEquals(List.of("192.0.2.2", webV6), cluster.ips(web));
+            assertEquals(List.of("192.0.2.1", otherV6), cluster.ips(other));
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {false, true})
+        void dualStackServicesExchangeTheirPools(boolean requiresBoth) {
+            cluster.setPools(
+                    pool("one", "192.0.2.1/32", "2001:db8::1/128"), pool("two", "192.0.2.2/32", "2001:db8::2/128"));
+            TestService first = requiresBoth ? web.requireDual() : web.preferDual();
+            TestService second = requiresBoth ? other.requireDual() : other.preferDual();
+            Stream.of(first, second, svc("third").created(0)).forEach(cluster::apply);
+            cluster.apply(first.annotated(Map.of(Step.REQUESTED_POOL, "two")));
+            cluster.apply(second.annotated(Map.of(Step.REQUESTED_POOL, "one")));
+            assertEquals(Set.of("192.0.2.2", "2001:db8::2"), Set.copyOf(cluster.ips(web)));
+            assertEquals(Set.of("192.0.2.1", "2001:db8::1"), Set.copyOf(cluster.ips(other)));
+        }
+
+        @Test
+        void anOlderPendingServiceTakesNoIpFromASwap() {
             cluster.setPools(pool("lan", "192.0.2.1-192.0.2.2"));
             TestService third = svc("third").created(0).requests("192.0.2.1");
             Stream.of(web, other, third).forEach(cluster::apply);
             cluster.apply(web.requests("192.0.2.2"));
-            assertEquals(List.of("192.0.2.2"), cluster.apply(other.requests("192.0.2.1")));
-            assertEquals(List.of("192.0.2.1"), cluster.ips(web));
-
-            cluster.delete(third.key());
+            assertEquals(List.of("192.0.2.1"), cluster.apply(other.requests("192.0.2.1")));
             assertEquals(List.of("192.0.2.2"), cluster.ips(web));
-            assertEquals(List.of("192.0.2.1"), cluster.ips(other));
+            assertEquals(List.of(), cluster.ips(third));
         }
     }
 

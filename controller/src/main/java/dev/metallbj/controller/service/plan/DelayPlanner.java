@@ -24,9 +24,8 @@ final class DelayPlanner {
      * The inputs for grace periods.
      *
      * @param now monotonic nanoseconds
-     * @param startsSwap whether the Service releases its IPs although its request cannot be met yet
      */
-    record GraceContext(ReassignmentGracePeriod gracePeriod, long now, boolean startsSwap) {}
+    record GraceContext(ReassignmentGracePeriod gracePeriod, long now, SwapRole swap) {}
 
     private final Allocator allocator;
     private final ServiceView service;

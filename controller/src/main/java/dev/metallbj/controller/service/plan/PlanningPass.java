@@ -42,7 +42,7 @@ final class PlanningPass {
     private final AllocationRequest request;
     private final Optional<String> oldConfigMap;
     private final Optional<String> poolProblem;
-    private final boolean startsSwap;
+    private final SwapRole swap;
     private final PlanBuilder builder;
     private final DelayPlanner delays;
 
@@ -65,7 +65,7 @@ final class PlanningPass {
         this.request = service.allocationRequest();
         this.oldConfigMap = oldConfigMap;
         this.poolProblem = poolProblem;
-        this.startsSwap = grace.filter(GraceContext::startsSwap).isPresent();
+        this.swap = grace.map(GraceContext::swap).orElse(SwapRole.NONE);
         this.builder = new PlanBuilder(allocator, service, poolProblem);
         this.delays = new DelayPlanner(allocator, service, request, poolProblem.isPresent(), grace, builder);
     }
@@ -198,9 +198,11 @@ final class PlanningPass {
                 allocator, request, service.annotations().addressPool(), addresses);
     }
 
-    /** Returns the current and then the previous IPs, newest first, without previous IPs that now have another owner. */
+    /** Returns the current IPs, those reserved in a swap, and then the previous ones that have no other owner, newest first. */
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
+        // The request may have changed since the swap began.
+        swap.reserved().stream().filter(this::isAvailableAnyway).forEach(history::add);
         for (IpAddress address : AddressHistory.of(service, allocator)) {
             if (!allocator.skipped().hasOtherOwner(address)) {
                 history.add(address);
@@ -276,11 +278,11 @@ final class PlanningPass {
                 ? Optional.empty()
                 : keep(
                         current.stream()
-                                .filter(address -> !startsSwap || requested.contains(address))
+                                .filter(address -> !swap.releasesFirst() || requested.contains(address))
                                 .toList(),
                         families);
         if (kept.isEmpty()) {
-            return startsSwap && !mayDependOnPools
+            return swap.releasesFirst() && !mayDependOnPools
                     ? builder.failed(waiting, problem)
                     : builder.rejected(waiting, problem);
         }

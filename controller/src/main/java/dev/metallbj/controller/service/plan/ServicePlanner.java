@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Plans one Service at a time (behaviour 2 to 4). Pure, except that it changes the allocator at once; used on the
@@ -107,8 +108,10 @@ public final class ServicePlanner {
      *
      * @param sent the IPs of a write that may have replaced this revision
      */
-    public OccupancyChange record(ServiceView service, List<String> sent) {
-        return allocator.record(service.allocationRequest(), service.addresses(), ParsedAddresses.skipMalformed(sent));
+    public OccupancyChange record(ServiceView service, List<String> sent, SwapRole swap) {
+        List<IpAddress> expected = Stream.concat(ParsedAddresses.skipMalformed(sent).stream(), swap.reserved().stream())
+                .toList();
+        return allocator.record(service.allocationRequest(), service.addresses(), expected);
     }
 
     /** Returns whether the current pools and sharing rules allow the IPs of an earlier plan for this revision. */
@@ -126,7 +129,7 @@ public final class ServicePlanner {
 
     /** Like {@link #adopt(Collection, Consumer)}, when no write has been sent. */
     public void adopt(Collection<ServiceView> services) {
-        adopt(services, service -> record(service, List.of()));
+        adopt(services, service -> record(service, List.of(), SwapRole.NONE));
     }
 
     /**
@@ -178,10 +181,9 @@ public final class ServicePlanner {
      * its end.
      *
      * @param now monotonic nanoseconds
-     * @param startsSwap whether the Service releases its IPs although its request cannot be met yet; see {@link SwapFinder}
      */
-    public Plan plan(ServiceView service, long now, boolean startsSwap) {
-        return plan(service, Optional.of(new DelayPlanner.GraceContext(gracePeriod, now, startsSwap)));
+    public Plan plan(ServiceView service, long now, SwapRole swap) {
+        return plan(service, Optional.of(new DelayPlanner.GraceContext(gracePeriod, now, swap)));
     }
 
     private Plan plan(ServiceView service, Optional<DelayPlanner.GraceContext> grace) {

@@ -21,14 +21,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes pending Services by what they wait for. Pure; used on the reconciler thread.
  *
  * <p>A change wakes only the Services that it may help. Services without a sharing key that need the same families are
- * interchangeable: a free IP wakes only the first, and the next one when that leaves the queue. So 1,000 deletions with
+ * interchangeable: a free IP wakes only the oldest, and the next one when that leaves the queue. So 1,000 deletions with
  * 10,000 pending Services cost 2,000 plans. Services that wait for the same
  * pools share one queue, so 10,000 Services and 1,000 full pools need 11,000 entries instead of ten million.
  */
@@ -36,28 +35,19 @@ public final class WaitingServices {
     private static final Comparator<Waiter> OLDEST_FIRST =
             Comparator.comparing(Waiter::created).thenComparing(Waiter::service);
 
-    private static final Comparator<Waiter> QUEUE_ORDER =
-            Comparator.comparing((Waiter waiter) -> !waiter.isInSwap()).thenComparing(OLDEST_FIRST);
-
-    /** A Service that still has the IP goes first, then those in a swap, those that request it, and all other Services. */
+    /** A Service that still has the IP goes first, then those that request it, and then those that can use any IP. */
     private static final Comparator<Waiter> WAKE_ORDER = Comparator.comparing(
                     (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForGracePeriod))
-            .thenComparing(waiter -> !waiter.isInSwap())
             .thenComparing(waiter -> !(waiter.waiting() instanceof Waiting.ForAddresses))
             .thenComparing(OLDEST_FIRST);
 
     /** @param restorable the IPs from a backup, which can be in pools that the Service does not wait for */
-    private record Waiter(
-            ServiceKey service, Instant created, boolean isInSwap, Waiting waiting, List<IpAddress> restorable) {
-        Waiter with(boolean inSwap, Waiting awaited) {
-            return new Waiter(service, created, inSwap, awaited, restorable);
-        }
-    }
+    private record Waiter(ServiceKey service, Instant created, Waiting waiting, List<IpAddress> restorable) {}
 
     /** The Services that wait for the same pools and families. */
     private static final class PoolQueue {
         final Waiting.ForPools awaited;
-        final NavigableSet<Waiter> waiters = new TreeSet<>(QUEUE_ORDER);
+        final NavigableSet<Waiter> waiters = new TreeSet<>(OLDEST_FIRST);
 
         PoolQueue(Waiting.ForPools awaited) {
             this.awaited = awaited;
@@ -68,7 +58,7 @@ public final class WaitingServices {
     private final Map<Waiting.ForPools, PoolQueue> queues = new HashMap<>();
     private final Map<String, Set<PoolQueue>> byPool = new HashMap<>();
     private final Map<IpAddress, NavigableSet<Waiter>> byAddress = new HashMap<>();
-    private final Set<Waiter> forInvalidPools = new HashSet<>();
+    private final Set<Waiter> forInvalidPools = new TreeSet<>(OLDEST_FIRST);
 
     /**
      * Records whether the Service is pending after this plan.
@@ -77,13 +67,7 @@ public final class WaitingServices {
      */
     public List<ServiceKey> after(ServiceView service, Plan plan) {
         Waiter before = remove(service.key());
-        plan.waiting()
-                .ifPresent(waiting -> add(new Waiter(
-                        service.key(),
-                        service.created(),
-                        before != null && before.isInSwap() && before.waiting().equals(waiting),
-                        waiting,
-                        AddressHistory.restorable(service))));
+        plan.waiting().ifPresent(waiting -> add(service, waiting));
         Map<IpAddress, String> released = new HashMap<>();
         plan.before()
                 .filter(_ -> plan.released())
@@ -106,26 +90,11 @@ public final class WaitingServices {
         return Optional.ofNullable(waiters.get(service)).map(Waiter::waiting);
     }
 
-    /** Returns whether the Service is in a swap, or waits for particular IPs, which it requests or still has. */
-    public boolean hasPrecedence(ServiceKey service) {
-        return isInSwap(service)
-                || waiting(service)
-                        .filter(awaited ->
-                                awaited instanceof Waiting.ForAddresses || awaited instanceof Waiting.ForGracePeriod)
-                        .isPresent();
-    }
-
-    boolean isInSwap(ServiceKey service) {
-        Waiter waiter = waiters.get(service);
-        return waiter != null && waiter.isInSwap();
-    }
-
-    /** Moves the Service ahead until its wait ends, so that a later request cannot take an IP that the swap needs. */
-    void enterSwap(ServiceKey service) {
-        Waiter waiter = remove(service);
-        if (waiter != null) {
-            add(waiter.with(true, waiter.waiting()));
-        }
+    /** Returns whether the Service waits for particular IPs, which it requests or still has. */
+    public boolean waitsForAddress(ServiceKey service) {
+        return waiting(service)
+                .filter(awaited -> awaited instanceof Waiting.ForAddresses || awaited instanceof Waiting.ForGracePeriod)
+                .isPresent();
     }
 
     public boolean isEmpty() {
@@ -144,11 +113,9 @@ public final class WaitingServices {
         return keys(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
     }
 
-    /** Returns the Services that wait for any IP of the pool, in no particular order. */
-    Stream<ServiceKey> waitingForPool(String pool) {
-        return byPool.getOrDefault(pool, Set.of()).stream()
-                .flatMap(queue -> queue.waiters.stream())
-                .map(Waiter::service);
+    /** Returns the Services that wait for the correction of an invalid pool, oldest first. */
+    public List<ServiceKey> waitingForInvalidPools() {
+        return keys(forInvalidPools);
     }
 
     /** Returns the Services whose grace period has ended, oldest first. */
@@ -173,12 +140,8 @@ public final class WaitingServices {
 
     private List<ServiceKey> woken(
             ServiceKey service, Map<IpAddress, String> released, @Nullable Waiter before, Optional<Waiting> now) {
-
         NavigableSet<Waiter> woken = new TreeSet<>(WAKE_ORDER);
         released.forEach((address, pool) -> wake(address, pool, woken));
-        if (!released.isEmpty()) {
-            woken.addAll(forInvalidPools);
-        }
         if (before != null && before.waiting() instanceof Waiting.ForPools awaited && !awaited.shares()) {
             for (String pool : awaited.pools()) {
                 if (!isStillQueued(now, awaited, pool)) {
@@ -192,6 +155,7 @@ public final class WaitingServices {
 
     private void wake(IpAddress address, String pool, Set<Waiter> woken) {
         woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
+        woken.addAll(forInvalidPools);
         wakeFirst(pool, EnumSet.allOf(Families.class), woken);
         for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
             if (queue.awaited.shares()) {
@@ -200,18 +164,18 @@ public final class WaitingServices {
         }
     }
 
-    /** Wakes the first Service without a sharing key for each of these families. */
+    /** Wakes the oldest Service without a sharing key for each of these families. */
     private void wakeFirst(String pool, EnumSet<Families> wanted, Set<Waiter> woken) {
-        Map<Families, Waiter> first = new EnumMap<>(Families.class);
+        Map<Families, Waiter> oldest = new EnumMap<>(Families.class);
         for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
             if (!queue.awaited.shares() && wanted.contains(queue.awaited.families())) {
-                first.merge(
+                oldest.merge(
                         queue.awaited.families(),
                         queue.waiters.first(),
-                        (a, b) -> QUEUE_ORDER.compare(a, b) < 0 ? a : b);
+                        (a, b) -> OLDEST_FIRST.compare(a, b) < 0 ? a : b);
             }
         }
-        woken.addAll(first.values());
+        woken.addAll(oldest.values());
     }
 
     private static boolean isStillQueued(Optional<Waiting> waiting, Waiting.ForPools before, String pool) {
@@ -222,13 +186,16 @@ public final class WaitingServices {
                 && now.families() == before.families();
     }
 
-    private void add(Waiter given) {
-        Waiting waiting = given.waiting();
+    private void add(ServiceView service, Waiting waiting) {
         PoolQueue queue =
                 waiting instanceof Waiting.ForPools awaited ? queues.computeIfAbsent(awaited, this::createQueue) : null;
         // Share the queue's set of pool names to save memory.
-        Waiter waiter = queue == null ? given : given.with(given.isInSwap(), queue.awaited);
-        waiters.put(waiter.service(), waiter);
+        Waiter waiter = new Waiter(
+                service.key(),
+                service.created(),
+                queue == null ? waiting : queue.awaited,
+                AddressHistory.restorable(service));
+        waiters.put(service.key(), waiter);
         waiter.restorable().forEach(address -> addToIndex(byAddress, address, waiter));
         if (queue != null) {
             queue.waiters.add(waiter);

@@ -110,7 +110,7 @@ class AllocationRulesTest {
         assertEquals(List.of(), plan(annotated("b", POOL, "unmatched")));
         assertEquals(List.of(), plan(annotated("c", ADDRESSES, "192.0.2.3")));
         PlanFixtures.TestService assigned = annotated("d", POOL, "unmatched").has("192.0.2.1");
-        planner.record(assigned.view(), List.of());
+        planner.record(assigned.view(), List.of(), SwapRole.NONE);
         assertEquals(List.of("192.0.2.1"), plan(assigned));
     }
 
