@@ -67,7 +67,8 @@ class ArchitectureTest {
             resideInAnyPackage(PURE).or(JavaClass.Predicates.equivalentTo(ResourceVersions.class));
 
     /** These classes are plain values unless they resolve names, which {@link #pureCodeReadsNoClock} forbids. */
-    private static final Set<String> IP_ADDRESSES = Set.of("InetAddress", "Inet4Address", "UnknownHostException");
+    private static final Set<String> IP_ADDRESSES =
+            Set.of("InetAddress", "Inet4Address", "Inet6Address", "UnknownHostException");
 
     private static final Set<String> NAME_RESOLUTION_METHODS =
             Set.of("getByName", "getAllByName", "getLocalHost", "getHostName", "getCanonicalHostName", "isReachable");
