@@ -54,6 +54,22 @@ class LateStandInTest {
         three.assertNoMoves();
     }
 
+    /** Under a CPU limit, the only speaker that can acknowledge the check may be the late one. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_800, 4_000})
+    void aWitnessThatIsLateForTheAntiSpoofingCheckMovesNoIp(long millis) {
+        Script three = new Script("nodes=3 services=9; always CONTROLLER_DOWN");
+        three.settle(15_000);
+
+        Runnable resume = three.cluster().node(3).stopAnnouncer();
+        three.begin("KILL n2");
+        three.run(millis);
+        resume.run();
+        three.run(3_000);
+
+        three.assertNoMoves();
+    }
+
     @Test
     void aNodeThatFailsWhileTheGossipThreadIsLateLosesItsIpsSoonAfterwards() {
         script.begin("REPLACE n2");

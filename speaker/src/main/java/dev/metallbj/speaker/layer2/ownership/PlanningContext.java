@@ -70,7 +70,7 @@ public final class PlanningContext {
         this.mainLink = new MainLinkMonitor(node, segments, interfaces);
         this.proofs = new ProofTracker(node, segments, mainLink, gossip.proofKey(), clock, failoverTime);
         this.isolation = new IsolationCheck(node, sync, interfaces, proofs, gossip::stalledNanos);
-        this.standIns = new StandIns(standIn, segments, cluster, gossip);
+        this.standIns = new StandIns(standIn, segments, cluster, gossip, sync);
         this.notices = notices;
     }
 

@@ -36,6 +36,9 @@ final class SpoofChecker {
     /** Limits the repetitions of a check, because a speaker with a CPU limit may always be late. */
     private static final long MAX_REPEAT_TIME = Duration.ofSeconds(2).toNanos();
 
+    /** How long an interface that has passed before stays open while no witness responds promptly to any message. */
+    private static final long MAX_WAIT_FOR_WITNESS = Duration.ofSeconds(10).toNanos();
+
     private static final long BLOCKED_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     /** The first retry is quick: a new speaker briefly has no witness, and may have to stand in soon. */
@@ -51,6 +54,15 @@ final class SpoofChecker {
         CLOSED
     }
 
+    /** Shows whether an acknowledgement could have arrived in time. */
+    interface Witnesses {
+        /** Sends a request to the speakers that receive the interface's check. */
+        void poll(String interfaceName);
+
+        /** Returns when a speaker last responded to a request. */
+        long respondedAt();
+    }
+
     private static final class Segment {
         final String name;
         final MacAddress own;
@@ -59,6 +71,7 @@ final class SpoofChecker {
         List<SpoofCheckFrame> frames = List.of();
         ProbeRound round = PERIODIC.startAt(0);
         long startedAt;
+        long polledAt;
         long nextCheck = Long.MIN_VALUE;
         long backoff = INITIAL_BACKOFF;
 
@@ -80,10 +93,12 @@ final class SpoofChecker {
     private final Map<String, Segment> segments = new HashMap<>();
     private final Map<String, Boolean> results = new LinkedHashMap<>();
     private final GossipHealth gossip;
+    private final Witnesses witnesses;
     private boolean changed;
 
-    SpoofChecker(GossipHealth gossip) {
+    SpoofChecker(GossipHealth gossip, Witnesses witnesses) {
         this.gossip = gossip;
+        this.witnesses = witnesses;
     }
 
     /**
@@ -141,21 +156,21 @@ final class SpoofChecker {
      * only witness may be the speaker that is leaving.
      *
      * @param mac the MAC address of the node that owns the IP
-     * @param witnesses the speakers on the same segment; nothing happens if there are none
+     * @param receivers the speakers on the same segment; nothing happens if there are none
      * @param isUrgent whether clients are waiting for the result
      */
     void startCheck(
             String interfaceName,
             IpAddress ip,
             MacAddress mac,
-            Collection<MacAddress> witnesses,
+            Collection<MacAddress> receivers,
             boolean isUrgent,
             long now) {
         Segment segment = segments.get(interfaceName);
-        if (segment == null || witnesses.isEmpty() || !segment.frames.isEmpty() && (segment.isUrgent || !isUrgent)) {
+        if (segment == null || receivers.isEmpty() || !segment.frames.isEmpty() && (segment.isUrgent || !isUrgent)) {
             return;
         }
-        segment.frames = witnesses.stream()
+        segment.frames = receivers.stream()
                 .map(witness -> new SpoofCheckFrame(ip, mac, interfaceName, witness))
                 .toList();
         segment.isUrgent = isUrgent;
@@ -209,14 +224,21 @@ final class SpoofChecker {
             if (segment.frames.isEmpty() || !segment.round.isOver(now)) {
                 continue;
             }
-            // A late gossip thread may not have read the acknowledgement. A stall in an earlier round counts too.
-            if (segment.isUrgent && segment.stalls.delay() > 0 && now - segment.startedAt < MAX_REPEAT_TIME) {
+            if (segment.isUrgent && mayStillBeAcknowledged(segment, now - segment.startedAt)) {
                 segment.round = URGENT_IF_OPEN.startAt(now);
             } else {
                 end(segment, Result.CLOSED);
                 segment.nextCheck = now + BLOCKED_CHECK_INTERVAL;
             }
         }
+    }
+
+    private boolean mayStillBeAcknowledged(Segment segment, long elapsed) {
+        // A late gossip thread may not have read the acknowledgement. A stall in an earlier round counts too.
+        boolean wasLate = segment.stalls.delay() > 0;
+        // A speaker that is short of CPU time is far more likely than a switch whose settings have just changed.
+        boolean isWitnessLate = segment.result == Result.OPEN && witnesses.respondedAt() < segment.polledAt;
+        return wasLate && elapsed < MAX_REPEAT_TIME || isWitnessLate && elapsed < MAX_WAIT_FOR_WITNESS;
     }
 
     private void end(Segment segment, Result result) {
@@ -244,6 +266,10 @@ final class SpoofChecker {
                     && segment.round.takeProbe(
                             now, () -> budget.take(segment.name, FrameBudget.Purpose.HAND_OVER, now))) {
                 out.accept(segment.frames.get(segment.round.probesSent() % segment.frames.size()));
+                if (segment.isUrgent && segment.round.probesSent() == URGENT_IF_OPEN.probes()) {
+                    segment.polledAt = now;
+                    witnesses.poll(segment.name);
+                }
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot;
@@ -52,7 +53,6 @@ public final class StandIns {
     private static final long HANG_TIME = Duration.ofMillis(700).toNanos();
 
     private static final long NEVER = Long.MAX_VALUE;
-    private static final int MAX_WITNESSES = 3;
 
     private record Downtime(long start, long end) {}
 
@@ -91,6 +91,7 @@ public final class StandIns {
     private final Segments segments;
     private final KubeletView kubelets;
     private final GossipHealth gossip;
+    private final SpoofCheckWitnesses witnesses;
     private final SpoofChecker spoofChecker;
     private final Map<String, AbsentNode> absent = new HashMap<>();
     private final Map<String, List<Downtime>> downtimes = new HashMap<>();
@@ -98,9 +99,10 @@ public final class StandIns {
     private final List<StandInChange> changes = new ArrayList<>();
 
     /** @param limit how long to stand in for a speaker; zero turns the feature off */
-    public StandIns(Duration limit, Segments segments, KubeletView kubelets, GossipHealth gossip) {
+    public StandIns(Duration limit, Segments segments, KubeletView kubelets, GossipHealth gossip, HoldingSync sync) {
         this.gossip = gossip;
-        this.spoofChecker = new SpoofChecker(gossip);
+        this.witnesses = new SpoofCheckWitnesses(segments, sync);
+        this.spoofChecker = new SpoofChecker(gossip, witnesses);
         this.limit = limit.toNanos();
         this.segments = segments;
         this.kubelets = kubelets;
@@ -237,16 +239,8 @@ public final class StandIns {
         return switch (spoofChecker.resultOf(interfaceName)) {
             case OPEN -> true;
             case CLOSED -> false;
-            case UNKNOWN -> !witnesses(interfaceName).isEmpty();
+            case UNKNOWN -> !witnesses.on(interfaceName).isEmpty();
         };
-    }
-
-    /** A suspect may hang, so its silence would not show that the switch drops frames. */
-    private List<MacAddress> witnesses(String interfaceName) {
-        return segments.group().aliveAfter("").stream()
-                .flatMap(node -> segments.mac(node, interfaceName).stream())
-                .limit(MAX_WITNESSES)
-                .toList();
     }
 
     /**
@@ -273,7 +267,8 @@ public final class StandIns {
                 }
                 if (isNew || spoofChecker.resultOf(each) == Result.UNKNOWN) {
                     ip.ifPresent(sample -> segments.clientMac(name, each, sample, allowed)
-                            .ifPresent(mac -> spoofChecker.startCheck(each, sample, mac, witnesses(each), true, now)));
+                            .ifPresent(
+                                    mac -> spoofChecker.startCheck(each, sample, mac, witnesses.on(each), true, now)));
                 }
             }
         }

@@ -25,32 +25,67 @@ class SpoofCheckerTest {
 
     private long time;
 
+    /** Before this time, the witnesses respond to nothing. */
+    private long witnessesLateUntil;
+
+    private final SpoofChecker.Witnesses polled = new SpoofChecker.Witnesses() {
+        private long respondedAt = Long.MIN_VALUE;
+
+        @Override
+        public void poll(String interfaceName) {
+            respondedAt = time < witnessesLateUntil ? respondedAt : time;
+        }
+
+        @Override
+        public long respondedAt() {
+            return respondedAt;
+        }
+    };
+
     @ParameterizedTest
     @CsvSource({"0, 300", "200, 2100", "60000, 2100"})
     void anUrgentCheckLastsLongerWhileGossipIsLate(long stalledMillis, long closedAtMillis) {
         long stalledUntil = Duration.ofMillis(stalledMillis).toNanos();
-        SpoofChecker checker = new SpoofChecker(new GossipHealth() {
-            @Override
-            public long stalledNanos() {
-                return Math.min(time, stalledUntil);
-            }
-        });
+        SpoofChecker checker = new SpoofChecker(
+                new GossipHealth() {
+                    @Override
+                    public long stalledNanos() {
+                        return Math.min(time, stalledUntil);
+                    }
+                },
+                polled);
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())), Set.of(THIRD));
         checker.startCheck("eth0", IP, LEAVING, List.of(THIRD), true, 0);
 
+        assertEquals(closedAtMillis, millisUntilClosed(checker));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 600", "500, 1200", "2500, 3000", "60000, 10200"})
+    void anInterfaceThatHasPassedClosesOnlyAfterAWitnessHasRespondedPromptly(long lateMillis, long closedAtMillis) {
+        witnessesLateUntil = Duration.ofMillis(lateMillis).toNanos();
+        SpoofChecker checker = new SpoofChecker(Gossip.OFF, polled);
+        checker.follow(
+                List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())), Set.of(THIRD));
+        checker.acknowledged("eth0");
+        checker.startCheck("eth0", IP, LEAVING, List.of(THIRD), true, 0);
+
+        assertEquals(closedAtMillis, millisUntilClosed(checker));
+    }
+
+    private long millisUntilClosed(SpoofChecker checker) {
         while (checker.resultOf("eth0") != SpoofChecker.Result.CLOSED) {
             time = checker.nextDue();
             checker.conclude(time);
             checker.collect(new FrameBudget(), time, _ -> {});
         }
-
-        assertEquals(closedAtMillis, Duration.ofNanos(time).toMillis());
+        return Duration.ofNanos(time).toMillis();
     }
 
     @Test
     void aPostponedCheckIsDueSoonAfterAnIpGetsAnOwner() {
-        SpoofChecker checker = new SpoofChecker(Gossip.OFF);
+        SpoofChecker checker = new SpoofChecker(Gossip.OFF, polled);
         List<Link> links = List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of()));
         checker.follow(links, Set.of());
         for (int i = 0; i < 10; i++) {
@@ -66,7 +101,7 @@ class SpoofCheckerTest {
 
     @Test
     void urgentCheckDoesNotWaitForAPeriodicCheckWhoseWitnessLeaves() {
-        SpoofChecker checker = new SpoofChecker(Gossip.OFF);
+        SpoofChecker checker = new SpoofChecker(Gossip.OFF, polled);
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())),
                 Set.of(LEAVING, THIRD));

@@ -7,6 +7,7 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.FakeCluster;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.Segments;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
@@ -29,7 +30,12 @@ final class StandInsTest {
     private static final String SERVICE = "default/web";
 
     private final Segments segments = new Segments("node-1", _ -> List.of());
-    private final StandIns standIns = new StandIns(Duration.ofMinutes(2), segments, new FakeCluster(), Gossip.OFF);
+    private final StandIns standIns = new StandIns(
+            Duration.ofMinutes(2),
+            segments,
+            new FakeCluster(),
+            Gossip.OFF,
+            new HoldingSync("node-1", 0, Gossip.OFF, 0));
 
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {
