@@ -1,5 +1,6 @@
 package dev.metallbj.lab.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -153,7 +155,8 @@ class ClusterE2eIT {
     @Order(3)
     void anUpgradeLosesNoRequestAndBreaksNoConnection() {
         clients = Optional.of(LongLivedClients.connect(cluster(), installation()));
-        DisruptionReport seen = disturbances().upgrade(disturbances().announcer());
+        DisruptionReport seen =
+                withSpeakerLogs(() -> disturbances().upgrade(disturbances().announcer()));
         System.out.println("helm upgrade: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
@@ -223,6 +226,14 @@ class ClusterE2eIT {
         ClusterNode node = disturbances().announcer();
         disturbances().moveController(node);
         drainAndUncordon("drain with the controller", node);
+    }
+
+    /** Adds the logs to a failure, because a rollout deletes the Pods that could explain it. */
+    private DisruptionReport withSpeakerLogs(Supplier<DisruptionReport> rollout) {
+        try (SpeakerLogs logs = new SpeakerLogs(cluster().kubernetes())) {
+            return assertDoesNotThrow(
+                    rollout::get, () -> logs.lines().stream().map(LogLine::text).collect(Collectors.joining("\n")));
+        }
     }
 
     private void drainAndUncordon(String what, ClusterNode node) {
