@@ -84,7 +84,7 @@ public final class Speaker {
 
     /**
      * How long to wait for the API server to report this Pod's deletion. Otherwise the speaker is being stopped for
-     * another reason. CPU throttling can triple the wait.
+     * another reason. CPU throttling can make the wait six times as long.
      */
     private static final long REPLACEMENT_TIMEOUT_MILLIS = 300;
 

@@ -297,7 +297,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public boolean awaitReplacement(long millis) {
         // Polls are counted instead of time, because the watch makes no progress either while the process is throttled.
         long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
-        long end = System.nanoTime() + 3 * nanos;
+        long end = System.nanoTime() + 6 * nanos;
         for (long polls = nanos / POLL_INTERVAL_NANOS;
                 polls > 0 && !isReplaced() && System.nanoTime() - end < 0;
                 polls--) {
