@@ -53,7 +53,7 @@ RUN set -e; set -- /usr/lib/*/libpcap.so.0.8; if [ ! -e "$1" ]; then \
     fi
 LABEL org.opencontainers.image.title="metallb-java" \
       org.opencontainers.image.description="A load balancer for bare-metal Kubernetes clusters" \
-      org.opencontainers.image.version="0.9.0" \
+      org.opencontainers.image.version="0.10.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 
 FROM ${NATIVE_BUILDER:-tools} AS native-binary

@@ -6,7 +6,7 @@
 
   <groupId>dev.metallbj</groupId>
   <artifactId>metallb-java</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>metallb-java</name>
   <description>MetalLB in Java: addresses for Services of type LoadBalancer on bare metal.</description>

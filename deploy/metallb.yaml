@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 ---
 apiVersion: v1
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 ---
 # The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
@@ -31,7 +31,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 ---
 # Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
@@ -71,7 +71,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bfdprofiles.metallb.io
 spec:
   group: metallb.io
@@ -163,7 +163,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgpadvertisements.metallb.io
 spec:
   group: metallb.io
@@ -381,7 +381,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgppeers.metallb.io
 spec:
   group: metallb.io
@@ -750,7 +750,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
   group: frrk8s.metallb.io
@@ -827,7 +827,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: communities.metallb.io
 spec:
   group: metallb.io
@@ -882,7 +882,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: configurationstates.metallb.io
 spec:
   group: metallb.io
@@ -991,7 +991,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1200,7 +1200,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: l2advertisements.metallb.io
 spec:
   group: metallb.io
@@ -1436,7 +1436,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: servicebgpstatuses.metallb.io
 spec:
   group: metallb.io
@@ -1512,7 +1512,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: servicel2statuses.metallb.io
 spec:
   group: metallb.io
@@ -1593,7 +1593,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -1629,7 +1629,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -1653,7 +1653,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [metallb.io]
@@ -1678,7 +1678,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1695,7 +1695,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1713,7 +1713,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -1781,7 +1781,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1840,7 +1840,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1873,7 +1873,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1891,7 +1891,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1910,7 +1910,7 @@ metadata:
     name: metallb-controller-monitor-service
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1934,7 +1934,7 @@ metadata:
     name: metallb-speaker-monitor-service
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 spec:
   type: ClusterIP
@@ -1957,7 +1957,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1981,7 +1981,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 spec:
   revisionHistoryLimit: 3
@@ -2016,7 +2016,7 @@ spec:
       hostNetwork: true
       containers:
       - name: speaker
-        image: "localhost/metallb-java:0.9.0"
+        image: "localhost/metallb-java:0.10.0"
         imagePullPolicy: IfNotPresent
         command: ["/speaker"]
         args:
@@ -2138,7 +2138,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 spec:
   replicas: 1
@@ -2171,7 +2171,7 @@ spec:
         runAsUser: 65534
       containers:
       - name: controller
-        image: "localhost/metallb-java:0.9.0"
+        image: "localhost/metallb-java:0.10.0"
         imagePullPolicy: IfNotPresent
         command: ["/controller"]
         args:
@@ -2255,7 +2255,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 webhooks:
 - name: ipaddresspoolvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>metallb-image</artifactId>
   <description>The native binary's entry point and metadata, and the loopback run with which both images are built.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>metallb-lab</artifactId>
   <description>A cluster on one machine: API server, nodes as network namespaces, faults, probes.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>metallb-memberlist</artifactId>
   <description>Gossip-based group membership, compatible with hashicorp/memberlist.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>metallb-runtime</artifactId>
   <description>Infrastructure shared by the controller and the speaker: command line, logs, metrics, Kubernetes client.</description>

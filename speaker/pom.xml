@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>metallb-speaker</artifactId>
   <description>Announces the IPs of Services with ARP, NDP and BGP.</description>

@@ -7,7 +7,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:controller-migration
 rules:
 - apiGroups:
@@ -122,7 +122,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:speaker-migration
 rules:
 - apiGroups:
@@ -191,7 +191,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:controller-migration
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -209,7 +209,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:speaker-migration
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -227,7 +227,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:controller-migration
   namespace: metallb-system
 rules:
@@ -301,7 +301,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:speaker-migration
   namespace: metallb-system
 rules:
@@ -350,7 +350,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:controller-migration
   namespace: metallb-system
 roleRef:
@@ -369,7 +369,7 @@ metadata:
     app: metallb
     app.kubernetes.io/instance: metallb
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: 0.9.0
+    app.kubernetes.io/version: 0.10.0
   name: metallb:speaker-migration
   namespace: metallb-system
 roleRef:

@@ -18,7 +18,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 ---
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 ---
 # The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 ---
 # Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
@@ -54,7 +54,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
@@ -82,7 +82,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bfdprofiles.metallb.io
 spec:
   group: metallb.io
@@ -174,7 +174,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgpadvertisements.metallb.io
 spec:
   group: metallb.io
@@ -392,7 +392,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgppeers.metallb.io
 spec:
   group: metallb.io
@@ -761,7 +761,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
   group: frrk8s.metallb.io
@@ -838,7 +838,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: communities.metallb.io
 spec:
   group: metallb.io
@@ -893,7 +893,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: configurationstates.metallb.io
 spec:
   group: metallb.io
@@ -1002,7 +1002,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1211,7 +1211,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: l2advertisements.metallb.io
 spec:
   group: metallb.io
@@ -1447,7 +1447,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: servicebgpstatuses.metallb.io
 spec:
   group: metallb.io
@@ -1523,7 +1523,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
   name: servicel2statuses.metallb.io
 spec:
   group: metallb.io
@@ -1605,7 +1605,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -1642,7 +1642,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -1667,7 +1667,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [metallb.io]
@@ -1693,7 +1693,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1711,7 +1711,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1730,7 +1730,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -1799,7 +1799,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1859,7 +1859,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1893,7 +1893,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1912,7 +1912,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1930,7 +1930,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1954,7 +1954,7 @@ metadata:
     component: speaker
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: speaker
 spec:
   revisionHistoryLimit: 3
@@ -1991,7 +1991,7 @@ spec:
       hostNetwork: true
       containers:
       - name: speaker
-        image: "localhost/metallb-java:0.9.0"
+        image: "localhost/metallb-java:0.10.0"
         imagePullPolicy: IfNotPresent
         command: ["/speaker"]
         args:
@@ -2113,7 +2113,7 @@ metadata:
     component: controller
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/component: controller
 spec:
   replicas: 1
@@ -2148,7 +2148,7 @@ spec:
         runAsUser: 65534
       containers:
       - name: controller
-        image: "localhost/metallb-java:0.9.0"
+        image: "localhost/metallb-java:0.10.0"
         imagePullPolicy: IfNotPresent
         command: ["/controller"]
         args:
@@ -2232,7 +2232,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 webhooks:
 - name: ipaddresspoolvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]

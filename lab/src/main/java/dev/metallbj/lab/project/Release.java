@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * The previous release, which is the last one in {@code lab/previous/releases.txt}. Immutable.
  *
- * @param name the release's name, such as {@code 0.8.9}
+ * @param name the release's name, such as {@code 0.9.0}
  * @param commit its abbreviated commit hash
  */
 public record Release(String name, String commit) {
