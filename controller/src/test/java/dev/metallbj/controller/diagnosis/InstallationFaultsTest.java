@@ -99,6 +99,14 @@ class InstallationFaultsTest {
     }
 
     @Test
+    void versionsAreListedOldestFirst() {
+        cluster.report("a").version = "0.10.0";
+        cluster.report("c").version = "0.9.0";
+        cluster.run("/doctor").assertHas(1, "0.9.0 on c; 0.10.0 on a");
+        cluster.run("/version").assertHas(0, "Speakers: 0.9.0 (1 node), 0.10.0 (1 node), 1.0.0 (1 node)\n");
+    }
+
+    @Test
     void reportedProblemsAreShownWithoutTheirSymptoms() {
         cluster.reportProblem("a", false, "GossipUdpBlocked", "b", "member b responds over TCP only");
         cluster.reportProblem("a", true, "SomethingNew", "eth0", "it is broken");

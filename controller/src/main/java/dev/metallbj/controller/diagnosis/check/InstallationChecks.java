@@ -1,5 +1,6 @@
 package dev.metallbj.controller.diagnosis.check;
 
+import dev.metallbj.controller.diagnosis.model.VersionOrder;
 import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -160,9 +162,9 @@ final class InstallationChecks {
     private static void checkVersions(CheckContext context, ClusterSnapshot snapshot) {
         String own = snapshot.installation().version();
         StringJoiner others = new StringJoiner("; ");
-        context.nodes
-                .groupRunningBy(SpeakerReport::version, own)
-                .forEach((version, nodes) -> others.add(version + " on " + Phrases.and(nodes)));
+        context.nodes.groupRunningBy(SpeakerReport::version, own).entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(VersionOrder.OLDEST_FIRST))
+                .forEach(group -> others.add(group.getKey() + " on " + Phrases.and(group.getValue())));
         if (others.length() > 0
                 && snapshot.speakers().values().stream()
                         .allMatch(speaker -> context.hasLasted(speaker.since(), ROLLOUT_WINDOW))) {

@@ -2,6 +2,7 @@ package dev.metallbj.controller.diagnosis.render;
 
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.model.VersionOrder;
 import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
@@ -105,7 +106,7 @@ public final class HealthCommands {
 
     /** Lists the versions of the plugin, which may be empty, and of both components. */
     public static Response version(ClusterSnapshot snapshot, String plugin) {
-        Map<String, List<String>> nodes = new TreeMap<>();
+        Map<String, List<String>> nodes = new TreeMap<>(VersionOrder.OLDEST_FIRST);
         for (SpeakerInfo speaker : snapshot.speakers().values()) {
             String version = snapshot.version(speaker).isEmpty() ? "unknown" : snapshot.version(speaker);
             nodes.computeIfAbsent(version, _ -> new ArrayList<>()).add(speaker.node());
