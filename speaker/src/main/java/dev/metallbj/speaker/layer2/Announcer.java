@@ -294,8 +294,7 @@ public final class Announcer {
                                     .toList());
         }
         OpenInterfaces usable = open.equals(inputs.usable().byFamily()) ? inputs.usable() : new OpenInterfaces(open);
-        var gossipLink = new CarrierLossFilter.GossipLink(
-                carrier.interfaceName(), !closed.isEmpty(), planner.gossipSilence(now));
+        var gossipLink = new CarrierLossFilter.GossipLink(carrier.interfaceName(), planner.gossipSilence(now));
         OpenInterfaces present = carrierLosses.apply(usable, links, gossipLink, now);
         retryAt = Math.min(retryAt, carrierLosses.nextDue());
         return new IterationInputs(now, group, carrier.mayTakeOver(group), links, usable, present, closed, retryAt);

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Hides a loss of carrier from the election until it has lasted for the failover time (behaviour 6.6). Otherwise this
- * speaker would withdraw its IPs, and the other speakers would take them as soon as gossip reports that. Owned by the
- * announcer's loop thread. Times are monotonic nanoseconds.
+ * Hides an interface's loss of carrier or of a subnet from the election until it has lasted for the failover time
+ * (behaviour 6.6). Otherwise this speaker would withdraw its IPs, and the other speakers would take them as soon as
+ * gossip reports that. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class CarrierLossFilter {
     private static final long NEVER = Long.MAX_VALUE;
@@ -21,15 +21,14 @@ public final class CarrierLossFilter {
     /**
      * The gossip interface.
      *
-     * @param isClosed whether it has lost carrier, or the speaker rejoins
-     * @param silence how long the other speakers had not heard this one before that, at most
+     * @param silence how long the other speakers had not heard this one before the loss, at most
      */
-    public record GossipLink(String name, boolean isClosed, long silence) {}
+    public record GossipLink(String name, long silence) {}
 
     /**
      * An interface as the election sees it.
      *
-     * @param isHidden whether this is its state from before a loss of carrier
+     * @param isHidden whether this is its state from before the loss
      * @param used how much of its grace period it had used when it was last hidden, at {@code hiddenAt}
      */
     private record Entry(Link link, Set<IpFamily> families, boolean isHidden, long used, long hiddenAt) {}
@@ -62,8 +61,7 @@ public final class CarrierLossFilter {
             // Gossip reports the loss of another interface at once, which must not take longer with the default
             // setting.
             long left = (isGossip ? failoverTime : FailoverTime.excess(failoverTime)).toNanos() - used;
-            boolean hasLostCarrier = before.isHidden() || !link.isUp() || isGossip && gossip.isClosed();
-            if (left > 0 && hasLostCarrier && isAwaited(before, link, families)) {
+            if (left > 0 && isAwaited(before, link, families)) {
                 entries.put(link.index(), new Entry(before.link(), before.families(), true, used, now));
                 open = open.with(before.link(), before.families());
                 nextDue = Math.min(nextDue, now + left);
@@ -84,7 +82,7 @@ public final class CarrierLossFilter {
                 : Math.max(silence, elapsed < failoverTime.toNanos() ? entry.used() : 0);
     }
 
-    /** Addresses return later than the carrier. An interface that has joined a bridge or a bond does not return. */
+    /** Returns whether the link has lost a family or a subnet that may return. A port of a bridge or bond does not. */
     private static boolean isAwaited(Entry before, Link link, Set<IpFamily> families) {
         return !before.families().isEmpty()
                 && link.isAnnounceable()

@@ -95,8 +95,19 @@ class CarrierLossFilterTest {
     }
 
     @Test
+    void theGracePeriodBeginsWithTheLossOfASubnet() {
+        assertEquals(BOTH, apply(1_000, withNetworks(ETH0), withNetworks(ETH1)));
+        assertEquals(BOTH, apply(1_100, down(withNetworks(ETH0)), withNetworks(ETH1)));
+
+        assertEquals(open(ETH0, withNetworks(ETH1)), apply(3_700, withNetworks(ETH0), withNetworks(ETH1)));
+        assertEquals(4_000 * MILLISECOND, filter.nextDue());
+    }
+
+    @Test
     void otherChangesShowAtOnce() {
-        assertEquals(open(ETH0, withNetworks(ETH1)), apply(1_000, ETH0, withNetworks(ETH1)));
+        Link withSecondSubnet = withNetworks(ETH1, "203.0.113.0/24", "198.51.100.0/24");
+
+        assertEquals(open(ETH0, withSecondSubnet), apply(1_000, ETH0, withSecondSubnet));
         assertEquals(open(ETH0), apply(2_000, ETH0));
         assertEquals(open(), apply(3_000, copy(ETH0, false, true, true)));
     }
@@ -105,14 +116,14 @@ class CarrierLossFilterTest {
     void unchangedInterfacesAreNotCopied() {
         OpenInterfaces usable = open(ETH0, ETH1);
 
-        assertSame(usable, filter.apply(usable, Links.NONE, new GossipLink("eth0", false, 0), MILLISECOND));
+        assertSame(usable, filter.apply(usable, Links.NONE, new GossipLink("eth0", 0), MILLISECOND));
     }
 
     private OpenInterfaces apply(long now, Link... links) {
         OpenInterfaces usable = open(Stream.of(links)
                 .filter(link -> !isRejoining || !link.name().equals("eth0"))
                 .toArray(Link[]::new));
-        GossipLink gossip = new GossipLink("eth0", isRejoining, silence * MILLISECOND);
+        GossipLink gossip = new GossipLink("eth0", silence * MILLISECOND);
         return filter.apply(usable, new Links(List.of(links), Map.of()), gossip, now * MILLISECOND);
     }
 
