@@ -328,8 +328,7 @@ public final class StandIns {
     /** Records that the node has accepted or refused a TCP connection, which a stand-in opens ten times a second. */
     public void kernelResponded(String name, boolean accepted, long now) {
         AbsentNode node = absent.get(name);
-        GroupSnapshot.Peer peer = segments.group().peers().get(name);
-        if (node == null || peer == null || node.kernel.isEmpty()) {
+        if (node == null || node.kernel.isEmpty()) {
             return;
         }
         node.heardAt = node.failure.isEmpty() ? now : node.heardAt;
@@ -338,6 +337,14 @@ public final class StandIns {
         }
         if (accepted) {
             node.evidence.record(now);
+        }
+    }
+
+    /** Also runs while the node is silent, because its failover time may end later than the evidence. */
+    private void checkEvidence(String name, AbsentNode node, long now) {
+        GroupSnapshot.Peer peer = segments.group().peers().get(name);
+        if (peer == null || node.kernelState() != NodeCheck.State.RESPONDING) {
+            return;
         }
         node.evidence.follow(name, peer, kubelets, node.active, now);
         if (node.failure.isEmpty() && node.evidence.hasExpired(now)) {
@@ -384,6 +391,7 @@ public final class StandIns {
                 node.downSince = now;
                 changed.add(name);
             }
+            checkEvidence(name, node, now);
             // Silence before the speaker is down may be a short outage, so it does not rule out a later stand-in.
             boolean fellSilent =
                     node.checks().filter(check -> check.conclude(now)).count() > 0;
