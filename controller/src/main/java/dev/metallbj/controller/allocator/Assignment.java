@@ -1,6 +1,7 @@
 package dev.metallbj.controller.allocator;
 
 import dev.metallbj.config.IpAddress;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -13,4 +14,9 @@ import java.util.List;
  */
 public record Assignment(
         ServiceKey service, String pool, List<IpAddress> addresses, List<ServicePort> ports, SharingKey sharing)
-        implements Allocation, AddressUser {}
+        implements Allocation, AddressUser {
+    /** Returns the same assignment with its IPs in this order. */
+    public Assignment sorted(Comparator<IpAddress> order) {
+        return new Assignment(service, pool, addresses.stream().sorted(order).toList(), ports, sharing);
+    }
+}

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  *
  * @param listed the IPs in its status
  * @param disputed those of them on which it caused a conflict, and which it must leave unless the conflict ends
- * @param sent the IPs of a write that may have replaced this revision, or that a swap will send
+ * @param sent the IPs of a write that may have replaced this revision
  */
 record StoredAddresses(
         ServiceKey service,

@@ -25,6 +25,8 @@ public enum SuggestedFix {
             "To use only the requested IP, set ipFamilyPolicy to SingleStack. Otherwise, also request an IP of the other"
                     + " family from the same pool."),
     RESTORE_RANGE("To keep the IP, add it to a pool that this service may use."),
+    RESTORE_POOL("To get the IP back, create a pool that contains it."),
+    RESTORE_SHARING("To keep the IP, give all its Services the same sharing key and externalTrafficPolicy."),
     ADD_POOL("Add a pool that this service may use."),
     CREATE_POOL("Create one in the controller's namespace.");
 

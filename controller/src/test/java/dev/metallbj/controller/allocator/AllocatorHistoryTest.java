@@ -1,5 +1,6 @@
 package dev.metallbj.controller.allocator;
 
+import static dev.metallbj.controller.allocator.Allocations.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -138,7 +139,7 @@ class AllocatorHistoryTest {
                 wanted = wanted.next();
             }
             boolean allowed = pool.contains(wanted) && mayUse(applicant, wanted);
-            Allocation result = allocator.assign(applicant, List.of(wanted));
+            Allocation result = take(allocator, allocator.check(applicant, List.of(wanted)));
             assertEquals(allowed, result instanceof Assignment, where + " " + wanted + " " + result);
         }
 
@@ -154,7 +155,7 @@ class AllocatorHistoryTest {
                     expected = lowest(pool, applicant, families);
                 }
             }
-            Allocation result = allocator.allocate(applicant, families);
+            Allocation result = take(allocator, allocator.find(applicant, families));
             List<IpAddress> actual = result instanceof Assignment assignment ? assignment.addresses() : List.of();
             assertEquals(expected, actual, where + " " + families + " " + applicant);
         }
@@ -315,7 +316,7 @@ class AllocatorHistoryTest {
             ServiceKey service = new ServiceKey("d", "s" + i);
             AllocationRequest applicant =
                     new AllocationRequest(service, Map.of(), List.of(new ServicePort("TCP", 80)), SharingKey.NONE);
-            allocator.allocate(applicant, i % 2 == 0 ? Families.IPV4 : Families.IPV6);
+            take(allocator, allocator.find(applicant, i % 2 == 0 ? Families.IPV4 : Families.IPV6));
         }
         for (AllocatorPool pool : allocator.pools().byName()) {
             for (IpFamily family : IpFamily.values()) {

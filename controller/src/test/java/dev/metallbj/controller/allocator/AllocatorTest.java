@@ -1,5 +1,6 @@
 package dev.metallbj.controller.allocator;
 
+import static dev.metallbj.controller.allocator.Allocations.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -41,7 +42,7 @@ class AllocatorTest {
         assertRejected(
                 AllocationError.NotInAnyPool.class,
                 "[\"198.18.5.0\"] is not allowed in config",
-                allocator.assign(WEB, ips("198.18.5.0")));
+                take(allocator, allocator.check(WEB, ips("198.18.5.0"))));
         assertEquals(List.of("198.18.4.254", "198.18.5.1"), allocateAll());
         assertEquals(new PoolCounters(2, 0, 0, 0, 2), allocator.counters().get("lan"));
     }
@@ -49,21 +50,22 @@ class AllocatorTest {
     @Test
     void aServiceKeepsItsAddressWhenItIsAllocatedAgain() throws InvalidTextException {
         setPool(false, "203.0.113.0/29", "2001:db8::/125");
-        Allocation first = assertInstanceOf(Assignment.class, allocator.assign(WEB, ips("203.0.113.5")));
-        assertEquals(first, allocator.allocate(WEB, Families.IPV4));
-        assertEquals(first, allocator.allocateFromPool(WEB, Families.IPV4, "ignored"));
-        assertEquals(first, allocator.allocateFromPool(WEB, Families.PREFER_DUAL_IPV6_FIRST, "lan"));
+        Allocation first =
+                assertInstanceOf(Assignment.class, take(allocator, allocator.check(WEB, ips("203.0.113.5"))));
+        assertEquals(first, take(allocator, allocator.find(WEB, Families.IPV4)));
+        assertEquals(first, take(allocator, allocator.findInPool(WEB, Families.IPV4, "ignored")));
+        assertEquals(first, take(allocator, allocator.findInPool(WEB, Families.PREFER_DUAL_IPV6_FIRST, "lan")));
     }
 
     @ParameterizedTest
     @CsvSource({"IPV6, ipv6", "DUAL, dual"})
     void anAllocatedServiceCannotAskForOtherFamilies(Families wanted, String name) throws InvalidTextException {
         setPool(false, "203.0.113.0/29", "2001:db8::/125");
-        allocator.allocate(WEB, Families.IPV4);
+        take(allocator, allocator.find(WEB, Families.IPV4));
         assertRejected(
                 AllocationError.WrongFamily.class,
                 "IP for wrong family assigned alloc ipv4 service family " + name,
-                allocator.allocateFromPool(WEB, wanted, "lan"));
+                take(allocator, allocator.findInPool(WEB, wanted, "lan")));
     }
 
     @Test
@@ -72,11 +74,11 @@ class AllocatorTest {
         assertRejected(
                 AllocationError.SameFamily.class,
                 "\"2001:db8::1\" \"2001:db8::2\" has the same family",
-                allocator.assign(WEB, ips("2001:db8::1", "2001:db8::2")));
+                take(allocator, allocator.check(WEB, ips("2001:db8::1", "2001:db8::2"))));
         assertRejected(
                 AllocationError.MoreThanTwo.class,
                 "more than two addresses",
-                allocator.assign(WEB, ips("203.0.113.1", "2001:db8::1", "2001:db8::2")));
+                take(allocator, allocator.check(WEB, ips("203.0.113.1", "2001:db8::1", "2001:db8::2"))));
         assertEquals(Optional.empty(), allocator.assignment(WEB.service()));
     }
 
@@ -85,31 +87,38 @@ class AllocatorTest {
         setPool(false, "203.0.113.0/29", "2001:db8::1/128");
         IpAddress existing = IpAddress.parse("203.0.113.3");
         AllocationRequest holder = applicant("holder", "", 53);
-        allocator.allocate(holder, Families.IPV6);
+        take(allocator, allocator.find(holder, Families.IPV6));
         assertRejected(
                 AllocationError.UnknownPool.class,
                 "unknown pool \"wan\"",
-                allocator.allocateSecondFamily(WEB, existing, "wan"));
+                take(allocator, allocator.findSecondFamily(WEB, existing, "wan")));
         assertRejected(
                 AllocationError.Exhausted.class,
                 "no available IPs",
-                allocator.allocateSecondFamily(WEB, existing, "lan"));
+                take(allocator, allocator.findSecondFamily(WEB, existing, "lan")));
 
         allocator.unassign(holder.service());
         assertEquals(
-                ips("203.0.113.3", "2001:db8::1"), addresses(allocator.allocateSecondFamily(WEB, existing, "lan")));
+                ips("203.0.113.3", "2001:db8::1"),
+                addresses(take(allocator, allocator.findSecondFamily(WEB, existing, "lan"))));
     }
 
     @Test
     void aSharedAddressWithAPortConflictIsSkipped() throws InvalidTextException {
         setPool(false, "203.0.113.0/31");
-        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("a", "key", 53), Families.IPV4)));
-        assertEquals(ips("203.0.113.1"), addresses(allocator.allocate(applicant("b", "key", 53), Families.IPV4)));
+        assertEquals(
+                ips("203.0.113.0"),
+                addresses(take(allocator, allocator.find(applicant("a", "key", 53), Families.IPV4))));
+        assertEquals(
+                ips("203.0.113.1"),
+                addresses(take(allocator, allocator.find(applicant("b", "key", 53), Families.IPV4))));
         assertRejected(
                 AllocationError.Exhausted.class,
                 "no available IPs",
-                allocator.allocate(applicant("c", "key", 53), Families.IPV4));
-        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("c", "key", 54), Families.IPV4)));
+                take(allocator, allocator.find(applicant("c", "key", 53), Families.IPV4)));
+        assertEquals(
+                ips("203.0.113.0"),
+                addresses(take(allocator, allocator.find(applicant("c", "key", 54), Families.IPV4))));
     }
 
     @ParameterizedTest
@@ -131,7 +140,7 @@ class AllocatorTest {
         assertRejected(
                 AllocationError.Exhausted.class,
                 "no available IPs: " + cause + ". " + SuggestedFix.REQUEST_OTHER_POOL.sentence(),
-                allocator.allocateFromPool(WEB, families, "public"));
+                take(allocator, allocator.findInPool(WEB, families, "public")));
     }
 
     @Test
@@ -147,17 +156,20 @@ class AllocatorTest {
                 Optional.of(allocation)));
 
         allocator.setPools(pools, Map.of("blog", Map.of("tier", "front"), "shop", Map.of()));
-        assertRejected(AllocationError.Exhausted.class, "no available IPs", allocator.allocate(WEB, Families.IPV4));
+        assertRejected(
+                AllocationError.Exhausted.class,
+                "no available IPs",
+                take(allocator, allocator.find(WEB, Families.IPV4)));
         assertRejected(
                 AllocationError.PoolNotForThisService.class,
                 "pool front not compatible for ip assignment",
-                allocator.assign(WEB, ips("203.0.113.1")));
+                take(allocator, allocator.check(WEB, ips("203.0.113.1"))));
 
         assertFalse(allocator
                 .setPools(pools, Map.of("blog", Map.of("tier", "front")))
                 .changed());
         allocator.setPools(pools, Map.of("shop", Map.of("tier", "front")));
-        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(WEB, Families.IPV4)));
+        assertEquals(ips("203.0.113.0"), addresses(take(allocator, allocator.find(WEB, Families.IPV4))));
     }
 
     @ParameterizedTest
@@ -172,19 +184,22 @@ class AllocatorTest {
     void aFullPoolIsDistinguishedFromOneWithoutTheFamily(
             String entry, Families families, AllocationError.PoolObstacle why) throws InvalidTextException {
         setPool(false, entry);
-        allocator.allocate(applicant("holder", "", 53), Families.PREFER_DUAL_IPV4_FIRST);
+        take(allocator, allocator.find(applicant("holder", "", 53), Families.PREFER_DUAL_IPV4_FIRST));
         AllocationError.Exhausted exhausted =
-                assertInstanceOf(AllocationError.Exhausted.class, allocator.allocate(WEB, families));
+                assertInstanceOf(AllocationError.Exhausted.class, take(allocator, allocator.find(WEB, families)));
         assertEquals(why, exhausted.pools().getFirst().obstacle());
     }
 
     @Test
     void theSameKeyWithOtherLocalBackendsDoesNotShare() throws InvalidTextException {
         setPool(false, "203.0.113.1/32");
-        allocator.allocate(applicant("cluster", "key", 53), Families.IPV4);
+        take(allocator, allocator.find(applicant("cluster", "key", 53), Families.IPV4));
         AllocationRequest local =
                 new AllocationRequest(WEB.service(), Map.of(), WEB.ports(), new SharingKey("key", "app=web"));
-        assertRejected(AllocationError.Exhausted.class, "no available IPs", allocator.allocate(local, Families.IPV4));
+        assertRejected(
+                AllocationError.Exhausted.class,
+                "no available IPs",
+                take(allocator, allocator.find(local, Families.IPV4)));
     }
 
     /** As in MetalLB. Kubernetes requires a port on every LoadBalancer Service. */
@@ -192,13 +207,16 @@ class AllocatorTest {
     void anAddressIsFreeOnceItsLastServiceWithPortsLeaves() throws InvalidTextException {
         setPool(false, "203.0.113.1/32");
         AllocationRequest withPort = applicant("dns", "key", 53);
-        allocator.allocate(
-                new AllocationRequest(new ServiceKey("shop", "portless"), Map.of(), List.of(), withPort.sharing()),
-                Families.IPV4);
-        allocator.allocate(withPort, Families.IPV4);
-        assertInstanceOf(AllocationError.AddressInUse.class, allocator.assign(WEB, ips("203.0.113.1")));
+        take(
+                allocator,
+                allocator.find(
+                        new AllocationRequest(
+                                new ServiceKey("shop", "portless"), Map.of(), List.of(), withPort.sharing()),
+                        Families.IPV4));
+        take(allocator, allocator.find(withPort, Families.IPV4));
+        assertInstanceOf(AllocationError.AddressInUse.class, take(allocator, allocator.check(WEB, ips("203.0.113.1"))));
         allocator.unassign(withPort.service());
-        assertEquals(ips("203.0.113.1"), addresses(allocator.assign(WEB, ips("203.0.113.1"))));
+        assertEquals(ips("203.0.113.1"), addresses(take(allocator, allocator.check(WEB, ips("203.0.113.1")))));
     }
 
     private void setPool(boolean avoidBuggyIps, String... entries) throws InvalidTextException {
@@ -212,7 +230,7 @@ class AllocatorTest {
     /** Allocates IPv4 addresses to new Services until the pool is exhausted. */
     private List<String> allocateAll() {
         List<String> addresses = new ArrayList<>();
-        while (allocator.allocate(applicant("app-" + addresses.size(), "", 80), Families.IPV4)
+        while (take(allocator, allocator.find(applicant("app-" + addresses.size(), "", 80), Families.IPV4))
                 instanceof Assignment next) {
             addresses.add(next.addresses().getFirst().toString());
         }

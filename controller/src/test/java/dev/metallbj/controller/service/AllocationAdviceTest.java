@@ -42,6 +42,7 @@ class AllocationAdviceTest {
 
     private void assertFixed() {
         cluster.apply(web);
+        cluster.pass(ServicePlanner.SHORT_WAIT);
         var condition = cluster.services.condition(web.key());
         assertEquals("Assigned", condition.reason(), condition.message());
     }

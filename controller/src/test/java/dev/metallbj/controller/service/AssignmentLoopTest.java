@@ -57,7 +57,7 @@ class AssignmentLoopTest {
         List<ServiceKey> waiting = createPending(MANY);
         cluster.events.clear();
 
-        cluster.setPools(pool("green", "192.0.2.1/32"), onlyOnRequest("blue", "192.0.2.8/32"));
+        cluster.changePools(pool("green", "192.0.2.1/32"), onlyOnRequest("blue", "192.0.2.8/32"));
 
         assertEquals(Set.copyOf(waiting.subList(0, 100)), services.takeWrites().keySet(), "the oldest first");
         assertEquals(
@@ -246,7 +246,7 @@ class AssignmentLoopTest {
             keys.add(services.create("w" + i, i, Map.of()));
         }
 
-        cluster.setPools();
+        cluster.changePools();
 
         assertEquals(100, cluster.takeWrites());
         assertEquals("NoPools", services.condition(keys.getFirst()).reason());

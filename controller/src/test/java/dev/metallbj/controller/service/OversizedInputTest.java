@@ -10,6 +10,7 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.AssignedCondition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,16 @@ class OversizedInputTest {
     private static final int POOLS = 1_000;
 
     private final Allocator allocator = new Allocator();
-    private final ServicePlanner planner = new ServicePlanner(allocator, "");
+    private final ServicePlanner planner = new ServicePlanner(allocator, "", Duration.ZERO);
 
     @Test
     void aServiceHasOneAddressOfEachFamily() {
         allocator.setPools(List.of(pool("p", "192.0.2.0/28")), Map.of());
-        Plan plan = planner.plan(svc("greedy")
-                .annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.1,192.0.2.2,192.0.2.3"))
-                .view());
+        Plan plan = planner.plan(
+                svc("greedy")
+                        .annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.1,192.0.2.2,192.0.2.3"))
+                        .view(),
+                0);
 
         AssignedCondition condition = plan.write().orElseThrow().condition().orElseThrow();
         assertEquals("Invalid", condition.reason());
@@ -44,9 +47,9 @@ class OversizedInputTest {
         }
         allocator.setPools(pools, Map.of());
         for (int i = 0; i < POOLS; i++) {
-            planner.plan(svc("holder-" + i).view());
+            planner.plan(svc("holder-" + i).view(), 0);
         }
-        Plan plan = planner.plan(svc("late").view());
+        Plan plan = planner.plan(svc("late").view(), 0);
 
         AssignedCondition condition = plan.write().orElseThrow().condition().orElseThrow();
         assertEquals("Exhausted", condition.reason());

@@ -3,6 +3,7 @@ package dev.metallbj.controller.service;
 import static dev.metallbj.controller.service.TestPools.pool;
 import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
 import dev.metallbj.crd.IPAddressPool;
@@ -66,7 +67,7 @@ class PoolSwapTest {
     }
 
     @Test
-    void noServiceEndsWithoutAnIpIfThePoolsAreTooSmallForTheRequests() {
+    void noIpStaysUnusedIfThePoolsAreTooSmallForTheRequests() {
         // With the last three seeds, a competing request arrives during a swap.
         for (int seed : IntStream.concat(IntStream.range(0, SEEDS), IntStream.of(106, 210, 505))
                 .toArray()) {
@@ -79,12 +80,12 @@ class PoolSwapTest {
                     moves.add(new Move(service(random).port(25), key, ip / 2, random.nextInt(3)));
                 }
             }
-            assertAllHaveAnIp(seed, moves, run(moves, 2, random));
+            assertOnlyExcessWaits(seed, moves, run(moves, 2, random));
         }
     }
 
     @Test
-    void noServiceEndsWithoutAnIpIfRequestsForIpsAndPoolsCompete() {
+    void noIpStaysUnusedIfRequestsForIpsAndPoolsCompete() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             List<Move> moves = new ArrayList<>();
@@ -96,13 +97,22 @@ class PoolSwapTest {
                 String ip = random.nextBoolean() ? "192.0.2." + (to + 1) + (1 + random.nextInt(2)) : "";
                 moves.add(new Move(service(random).port(i < 6 ? 80 : 25), key, from, to, ip));
             }
-            assertAllHaveAnIp(seed, moves, run(moves, 2, random));
+            assertOnlyExcessWaits(seed, moves, run(moves, 2, random));
         }
     }
 
-    private static void assertAllHaveAnIp(int seed, List<Move> moves, SimulatedCluster cluster) {
+    /** No Service stays in a pool that it asks to leave, and one is pending only if others have all that it could get. */
+    private static void assertOnlyExcessWaits(int seed, List<Move> moves, SimulatedCluster cluster) {
+        List<String> used = moves.stream()
+                .flatMap(move -> cluster.ips(move.service()).stream())
+                .toList();
         for (Move move : moves) {
-            assertEquals(1, cluster.ips(move.service()).size(), "seed " + seed);
+            List<String> pool = List.of("192.0.2." + (move.to() + 1) + 1, "192.0.2." + (move.to() + 1) + 2);
+            List<String> ips = cluster.ips(move.service());
+            assertTrue(pool.containsAll(ips), "seed " + seed);
+            assertTrue(
+                    !ips.isEmpty() || used.containsAll(move.ip().isEmpty() ? pool : List.of(move.ip())),
+                    "seed " + seed);
         }
     }
 

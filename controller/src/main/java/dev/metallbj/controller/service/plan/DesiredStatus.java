@@ -1,6 +1,5 @@
 package dev.metallbj.controller.service.plan;
 
-import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
@@ -16,6 +15,14 @@ import java.util.Optional;
  * @param condition the new condition; empty to remove it
  */
 public record DesiredStatus(List<String> ingress, Optional<String> pool, Optional<AssignedCondition> condition) {
+    /** One pool change can give thousands of Services these reasons. */
+    private static final List<PendingReason> POOL_REASONS = List.of(
+            PendingReason.NO_POOLS,
+            PendingReason.INVALID_CONFIGURATION,
+            PendingReason.POOL_CHANGED,
+            PendingReason.ADDRESS_REMOVED,
+            PendingReason.PREVIOUS_POOL_MISSING);
+
     /** Returns whether only the condition changes. */
     public boolean leavesAddresses(ServiceView service) {
         return ingress.equals(service.ingress())
@@ -23,20 +30,11 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
                 && pool.equals(service.annotations().allocatedFrom());
     }
 
-    /**
-     * Returns whether the write can be deferred, because it only rewords the condition or reports that there are no
-     * usable pools, or that a Service keeps an IP after its pool has changed. A pool change can cause thousands of these.
-     */
+    /** Returns whether the write can be deferred, because it only rewords the condition or reports a pool change. */
     public boolean canWait(ServiceView service) {
-        if (condition.isEmpty() || !leavesAddresses(service)) {
-            return false;
-        }
-        boolean onlyReworded =
-                service.condition().isPresent() && service.condition().get().agreesWith(condition.get());
-        String reason = condition.get().reason();
-        return onlyReworded
-                || SuggestedFix.in(condition.get().message()).equals(Optional.of(SuggestedFix.RESTORE_RANGE))
-                || reason.equals(PendingReason.NO_POOLS.condition())
-                || reason.equals(PendingReason.INVALID_CONFIGURATION.condition());
+        return condition.isPresent()
+                && leavesAddresses(service)
+                && (service.condition().filter(condition.get()::agreesWith).isPresent()
+                        || POOL_REASONS.stream().anyMatch(condition.get()::hasReason));
     }
 }

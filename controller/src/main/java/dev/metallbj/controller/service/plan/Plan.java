@@ -22,9 +22,4 @@ public record Plan(
         List<ServiceEvent> events,
         Optional<Waiting> waiting,
         Optional<Assignment> before,
-        Optional<Assignment> after) {
-    /** Returns whether pending Services may benefit, because IPs or ports were released or the sharing changed. */
-    public boolean released() {
-        return before.isPresent() && !before.equals(after);
-    }
-}
+        Optional<Assignment> after) {}

@@ -1,5 +1,5 @@
 /**
- * Decides which IPs a Service keeps, loses and gets, and tracks what pending Services wait for.
+ * Decides which IPs a Service keeps, loses and gets, and tracks why unsatisfied Services wait.
  *
  * <p>Pure, but changes the allocator; runs on the reconciler thread. Specification: behaviour 4.
  */

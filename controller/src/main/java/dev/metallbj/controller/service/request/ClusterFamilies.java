@@ -8,13 +8,7 @@ import java.util.List;
 /** The IP families that a Service needs, which are those of its cluster IPs (behaviour 4.1). */
 public sealed interface ClusterFamilies {
     /** The cluster IPs determine the families. */
-    record Known(Families families) implements ClusterFamilies {
-        /** Returns whether the families of these IPs allow the Service to keep them. */
-        public boolean allow(List<IpAddress> addresses) {
-            Families present = Families.of(addresses);
-            return families.preferDual() || families.sameAs(present);
-        }
-    }
+    record Known(Families families) implements ClusterFamilies {}
 
     /** The cluster IPs do not determine the families, for example because they are {@code None}. */
     record Unknown(String problem) implements ClusterFamilies {}

@@ -19,7 +19,19 @@ public enum PendingReason {
     /** An IPAddressPool is invalid, and the valid pools cannot satisfy the request. */
     INVALID_CONFIGURATION("InvalidConfiguration"),
     /** The previous leader may still be writing the IP that the Service would get. */
-    LEADER_CHANGE("LeaderChange");
+    LEADER_CHANGE("LeaderChange"),
+    /** The pool from which the Service would get an IP is unsettled, or other Services go first. */
+    POOL_CHANGED("PoolChanged"),
+    /** The Service keeps an IP for now, although it has left the Service's pool. */
+    ADDRESS_REMOVED("AddressRemoved"),
+    /** The Service keeps an IP for now, although the pool no longer allows its namespace. */
+    NAMESPACE_EXCLUDED("NamespaceExcluded"),
+    /** The Service keeps an IP for now, although the pool's {@code serviceSelectors} no longer match it. */
+    SERVICE_EXCLUDED("ServiceExcluded"),
+    /** The Service keeps a shared IP for now, although its sharing key or traffic policy no longer matches. */
+    SHARING_CHANGED("SharingChanged"),
+    /** A restored Service waits for the pool of its previous IP. */
+    PREVIOUS_POOL_MISSING("PreviousPoolMissing");
 
     private final String condition;
 

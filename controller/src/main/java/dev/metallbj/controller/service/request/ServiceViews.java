@@ -24,6 +24,10 @@ public final class ServiceViews {
         return new ServiceKey(service.namespace(), service.name());
     }
 
+    public static boolean isLoadBalancer(Service service) {
+        return service.getSpec().type().equals("LoadBalancer");
+    }
+
     /** Returns the fields that planning depends on. */
     public static ServiceView of(Service service) {
         ServiceSpec spec = service.getSpec();

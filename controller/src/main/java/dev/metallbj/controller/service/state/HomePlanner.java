@@ -15,6 +15,7 @@ import dev.metallbj.controller.placement.choice.HomeRule.Verdict;
 import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.Waiting;
+import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -141,8 +142,7 @@ public final class HomePlanner {
                     : new HomePlan(stored, input, true, List.of());
         }
         boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
-        if (isEdited
-                && plan.waiting().filter(Waiting.ForAddresses.class::isInstance).isPresent()) {
+        if (isEdited && plan.waiting().map(Waiting::reason).equals(Optional.of(PendingReason.ADDRESS_IN_USE))) {
             return new HomePlan(stored, input, true, List.of()); // The edit also applies to the requested IPs.
         }
         Optional<String> written = input.home().map(HomeNode::name);

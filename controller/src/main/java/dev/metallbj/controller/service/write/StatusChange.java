@@ -67,8 +67,7 @@ public record StatusChange(
         AssignedCondition stored = ServiceViews.condition(service)
                 .filter(condition -> !condition.isComplete())
                 .orElseGet(() -> AssignedCondition.complete("Assigned IP " + Truncation.quoteAll(ips)));
-        String message = "Confirmed at resourceVersion " + service.resourceVersion() + ". " + stored.message();
-        AssignedCondition reworded = new AssignedCondition(stored.assigned(), stored.reason(), message);
+        AssignedCondition reworded = stored.confirmedAt(service.resourceVersion());
         return of(key, service, new DesiredStatus(ips, pool(service), Optional.of(reworded)), List.of());
     }
 

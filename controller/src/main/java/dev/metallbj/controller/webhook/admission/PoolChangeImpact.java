@@ -12,6 +12,7 @@ import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -73,7 +74,7 @@ final class PoolChangeImpact {
             List<Service> affected, String lbClass, Config config, Map<String, Map<String, String>> namespaces) {
         Allocator allocator = new Allocator();
         allocator.setPools(config.pools(), namespaces);
-        ServicePlanner planner = new ServicePlanner(allocator, lbClass);
+        ServicePlanner planner = new ServicePlanner(allocator, lbClass, Duration.ZERO);
         List<ServiceView> ours = new ArrayList<>(affected.size());
         for (Service service : affected) {
             ServiceView view = ServiceViews.of(service);
@@ -81,11 +82,9 @@ final class PoolChangeImpact {
                 ours.add(view);
             }
         }
-        planner.adopt(ours);
-        ours.sort(ServicePlanner.ASSIGNED_FIRST);
         List<LostIps> moving = new ArrayList<>();
-        for (ServiceView service : ours) {
-            List<IpAddress> lost = lost(service, planner.plan(service).after());
+        for (ServiceView service : planner.adopt(ours, view -> planner.record(view, List.of()), 0)) {
+            List<IpAddress> lost = lost(service, planner.plan(service, 0).after());
             if (!lost.isEmpty()) {
                 moving.add(new LostIps(service.key(), lost, isRequested(service, lost, config)));
             }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
 import dev.metallbj.controller.allocator.Allocator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +30,7 @@ class ServiceEventsTest {
     private static final Pool LAN = pool("lan", "203.0.113.16/30", "2001:db8::10/126");
 
     private final Allocator allocator = new Allocator();
-    private final ServicePlanner planner = new ServicePlanner(allocator, "");
-    private final WaitingServices waiting = new WaitingServices();
+    private final ServicePlanner planner = new ServicePlanner(allocator, "", Duration.ZERO);
     private final PlanFixtures.TestService web = svc("web");
 
     @BeforeEach
@@ -189,7 +189,8 @@ class ServiceEventsTest {
 
     @Test
     void aServiceOfAnotherTypeIsNotWritten() {
-        assertEquals(Optional.empty(), planner.plan(web.type("NodePort").view()).write());
+        assertEquals(
+                Optional.empty(), planner.plan(web.type("NodePort").view(), 0).write());
     }
 
     @Test
@@ -205,8 +206,7 @@ class ServiceEventsTest {
 
     /** Reconciles the Service once and expects one Event for each prefix. */
     private void assertEvents(PlanFixtures.TestService service, String... prefixes) {
-        Plan plan = planner.plan(service.view());
-        waiting.after(service.view(), plan);
+        Plan plan = planner.plan(service.view(), 0);
         service.carryOut(plan);
         List<String> events = plan.events().stream()
                 .map(event -> event.type() + " " + event.reason() + ": " + event.message())

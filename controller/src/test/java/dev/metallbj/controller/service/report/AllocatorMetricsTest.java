@@ -12,6 +12,7 @@ import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.runtime.metrics.Metrics;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,18 +25,20 @@ class AllocatorMetricsTest {
     private final Metrics metrics = new Metrics();
     private final AllocatorMetrics allocatorMetrics = new AllocatorMetrics(metrics);
     private final Allocator allocator = new Allocator();
-    private final ServicePlanner planner = new ServicePlanner(allocator, "");
+    private final ServicePlanner planner = new ServicePlanner(allocator, "", Duration.ZERO);
 
     /** One dual-stack Service has its own addresses, and three IPv4 Services share one. */
     @BeforeEach
     void allocate() {
         allocator.setPools(List.of(pool("lan", "203.0.113.8/29", "2001:db8::/123")), Map.of());
-        planner.plan(svc("dual").requireDual().view());
+        planner.plan(svc("dual").requireDual().view(), 0);
         for (int port : new int[] {25, 465, 587}) {
-            planner.plan(svc("mail-" + port)
-                    .annotated(Map.of("metallb.io/allow-shared-ip", "mail"))
-                    .port(port)
-                    .view());
+            planner.plan(
+                    svc("mail-" + port)
+                            .annotated(Map.of("metallb.io/allow-shared-ip", "mail"))
+                            .port(port)
+                            .view(),
+                    0);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.report;
 
+import static dev.metallbj.controller.allocator.Allocations.take;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -95,7 +96,7 @@ class ControllerMetricsVectorsTest {
             AllocationRequest applicant = applicant(waiting.group(1), "", 80);
             assertInstanceOf(
                     AllocationError.class,
-                    allocator.allocateFromPool(applicant, Families.IPV4, waiting.group(2)),
+                    take(allocator, allocator.findInPool(applicant, Families.IPV4, waiting.group(2))),
                     heading);
         }
     }
@@ -110,7 +111,8 @@ class ControllerMetricsVectorsTest {
         for (String name :
                 (listed.group(1) == null ? listed.group(2) : listed.group(1) + listed.group(2)).split(", | and ")) {
             assertInstanceOf(
-                    Assignment.class, allocator.allocateFromPool(applicant(name, key, port++), families, pool));
+                    Assignment.class,
+                    take(allocator, allocator.findInPool(applicant(name, key, port++), families, pool)));
         }
     }
 

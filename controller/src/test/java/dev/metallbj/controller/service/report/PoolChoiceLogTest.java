@@ -6,13 +6,14 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.ServiceView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PoolChoiceLogTest {
     private final Allocator allocator = new Allocator();
-    private final ServicePlanner planner = new ServicePlanner(allocator, "");
+    private final ServicePlanner planner = new ServicePlanner(allocator, "", Duration.ZERO);
 
     @Test
     void explainsWhyAPoolWasChosenAndOthersWereSkipped() {
@@ -34,6 +35,6 @@ class PoolChoiceLogTest {
 
     private String reason(String name, Map<String, String> annotations) {
         ServiceView service = PlanFixtures.svc(name).annotated(annotations).view();
-        return PoolChoiceLog.reason(service, planner.plan(service).after().orElseThrow(), allocator);
+        return PoolChoiceLog.reason(service, planner.plan(service, 0).after().orElseThrow(), allocator);
     }
 }
