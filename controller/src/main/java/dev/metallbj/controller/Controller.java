@@ -346,7 +346,7 @@ public final class Controller implements AutoCloseable {
             webhookOnlyServices.get().start(cachesSynced::holds);
             return;
         }
-        speakers.start(permissions, reconciler::speakerChanged, reconciler::gateways);
+        speakers.start(permissions, reconciler::speakerChanged, reconciler::gateways, reconciler::interfaceIps);
         Health.Loop loop = health.loop("reconciler");
         thread.every(HEARTBEAT_INTERVAL, loop::heartbeat);
         operator.start(() -> reconciler.begin(() -> {

@@ -1,8 +1,10 @@
 package dev.metallbj.text;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Formats and parses the parts of a speaker's problem report that the controller interprets. They are stored in
@@ -11,6 +13,8 @@ import java.util.regex.Pattern;
 public final class ProblemFormats {
     private static final String PEER_PREFIX = "BGPPeer ";
     private static final Pattern CONFLICT = Pattern.compile("another host \\(MAC (\\S+) on interface (\\S+)\\) uses");
+    private static final Pattern LOCAL_ADDRESSES = Pattern.compile(
+            "the kernel itself replies on .*? for (\\S+ of pool \\S+(?:, \\S+ of pool \\S+)*), because");
 
     private ProblemFormats() {}
 
@@ -26,6 +30,19 @@ public final class ProblemFormats {
     public static Optional<ConflictingHost> parseConflict(String message) {
         Matcher match = CONFLICT.matcher(message);
         return match.lookingAt() ? Optional.of(new ConflictingHost(match.group(1), match.group(2))) : Optional.empty();
+    }
+
+    /**
+     * Returns the IPs in the message of a {@code KernelAnswers} problem. Returns none for any other message, and for one
+     * that has no room for all the IPs of its interface.
+     */
+    public static List<String> parseLocalAddresses(String message) {
+        Matcher match = LOCAL_ADDRESSES.matcher(message);
+        return match.lookingAt()
+                ? Stream.of(match.group(1).split(", ", -1))
+                        .map(entry -> entry.substring(0, entry.indexOf(' ')))
+                        .toList()
+                : List.of();
     }
 
     /** Returns the subject of a problem that concerns a BGPPeer. */

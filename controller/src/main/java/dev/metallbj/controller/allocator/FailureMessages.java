@@ -24,7 +24,14 @@ public final class FailureMessages {
 
     private static final Pattern FULL_POOL = Pattern.compile("no IP left in the pool \"([^\"]+)\"(?! for this)");
 
+    private static final Pattern RELEASE = Pattern.compile("Assigned IP [^;]+; the service releases ");
+
     private FailureMessages() {}
+
+    /** Returns whether a message reports that the Service is about to release an IP, because its request is not met. */
+    public static boolean announcesRelease(String message) {
+        return RELEASE.matcher(message).lookingAt();
+    }
 
     /** Returns the first pool that a message reports as full. A pool that lacks the Service's family is not full. */
     public static Optional<String> findFullPool(String message) {
@@ -211,11 +218,15 @@ public final class FailureMessages {
     }
 
     private static SuggestedFix help(List<PoolReason> pools, boolean isRequested) {
-        if (pools.stream()
-                .flatMap(reason -> reason.conflict().stream())
-                .anyMatch(
-                        conflict -> conflict instanceof AllocationError.AddressInUse use && use.isBackendConflict())) {
+        List<AllocationError> conflicts =
+                pools.stream().flatMap(reason -> reason.conflict().stream()).toList();
+        if (conflicts.stream()
+                .anyMatch(one -> one instanceof AllocationError.AddressInUse use && use.isBackendConflict())) {
             return SuggestedFix.MATCH_BACKENDS;
+        }
+        if (conflicts.stream()
+                .anyMatch(one -> one instanceof AllocationError.Skipped skipped && skipped.isNodeAddress())) {
+            return SuggestedFix.REQUEST_NODE_ADDRESS;
         }
         if (any(pools, PoolObstacle.FULL)) {
             return SuggestedFix.ADD_ADDRESSES;

@@ -7,7 +7,7 @@ import dev.metallbj.config.Pool;
  *
  * @param assignedIpv4 the IPv4 addresses in use; a shared one counts once
  * @param assignedIpv6 the same for IPv6
- * @param availableIpv4 the unused IPv4 addresses
+ * @param availableIpv4 the unused IPv4 addresses that a Service could get without requesting them
  * @param availableIpv6 the same for IPv6
  * @param services the number of Services with IPs from this pool
  */

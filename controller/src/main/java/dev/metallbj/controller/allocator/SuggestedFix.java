@@ -9,6 +9,8 @@ import java.util.stream.Stream;
  */
 public enum SuggestedFix {
     ADD_ADDRESSES("Add addresses of each needed IP family to the full pool, or release an assigned IP."),
+    REQUEST_NODE_ADDRESS("If this service is meant to use the node's address, request it with the annotation"
+            + " metallb.io/loadBalancerIPs. Otherwise, add addresses to the full pool, or release an assigned IP."),
     ADD_FAMILY("Add addresses of that family to the pool that lacks them."),
     REQUEST_POOL("To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool."),
     SET_FAMILY_POLICY("Set ipFamilyPolicy to PreferDualStack or RequireDualStack."),
@@ -18,9 +20,11 @@ public enum SuggestedFix {
     REQUEST_OTHER_IP("Request another IP, because Services that use the same port cannot share one."),
     REQUEST_FROM_ONE_POOL("Request both IPs from a pool that has both IP families. If there is none, first add unused"
             + " addresses of the other family to a pool."),
-    ALLOW_SERVICE("Allow this service in the pool's serviceAllocation, or use another pool."),
+    ALLOW_SERVICE("Allow this service in the pool's serviceAllocation, or use another pool."
+            + " The pool must then allow every namespace that has IPs from it."),
     REQUEST_OTHER_POOL(
-            "Request another pool, or allow this service in the pool's serviceAllocation and add addresses for it."),
+            "Request another pool, or allow this service in the pool's serviceAllocation and add addresses for it."
+                    + " The pool must then allow every namespace that has IPs from it."),
     USE_SINGLE_STACK(
             "To use only the requested IP, set ipFamilyPolicy to SingleStack. Otherwise, also request an IP of the other"
                     + " family from the same pool."),

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -315,11 +316,32 @@ class ControllerVectorsTest {
                 PoolCounters actual = requireNonNull(cluster.loop().counters().get(pool.name()));
                 assertEquals(theirs.get("assignedIPv4").asLong(), actual.assignedIpv4(), where);
                 assertEquals(theirs.get("assignedIPv6").asLong(), actual.assignedIpv6(), where);
-                assertEquals(theirs.get("availableIPv4").asLong(), actual.availableIpv4(), where);
+                assertEquals(
+                        theirs.get("availableIPv4").asLong() - countIpsOfOtherClass(pool),
+                        actual.availableIpv4(),
+                        where);
                 if (pool.size(IpFamily.IPV6) < 1L << 62) {
                     assertEquals(theirs.get("availableIPv6").asLong(), actual.availableIpv6(), where);
                 }
             }
+        }
+
+        /** Counts the pool's IPv4 addresses that only Services of another class have. */
+        private long countIpsOfOtherClass(Pool pool) {
+            Map<Boolean, Set<IpAddress>> byIsManaged = store.all().stream()
+                    .map(ServiceViews::of)
+                    .filter(ServiceView::isLoadBalancer)
+                    .collect(Collectors.partitioningBy(
+                            service -> service.loadBalancerClass().equals(cluster.lbClass),
+                            Collectors.flatMapping(service -> service.addresses().stream(), Collectors.toSet())));
+            long count = byIsManaged.getOrDefault(false, Set.of()).stream()
+                    .filter(ip -> ip.isV4() && pool.contains(ip))
+                    .filter(ip -> !byIsManaged.getOrDefault(true, Set.of()).contains(ip))
+                    .count();
+            if (count > 0) {
+                SKIPPED.count("MetalLB counts the IP of a Service of another class as available: it is subtracted");
+            }
+            return count;
         }
 
         // MetalLB may use two writes instead of one, so only the last write to each Service counts.

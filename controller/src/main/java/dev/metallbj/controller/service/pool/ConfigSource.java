@@ -178,6 +178,11 @@ public final class ConfigSource<P extends HasMetadata> {
         return published.map(PoolConfiguration::config);
     }
 
+    /** Returns every namespace with its labels; empty if no pool selects namespaces. Any thread. */
+    public Map<String, Map<String, String>> selectableNamespaces() {
+        return published.map(PoolConfiguration::namespaces).orElse(Map.of());
+    }
+
     /** Returns why the latest pools were rejected, or an empty string if they are valid. Any thread. */
     public String error() {
         return published.flatMap(PoolConfiguration::problem).orElse("");

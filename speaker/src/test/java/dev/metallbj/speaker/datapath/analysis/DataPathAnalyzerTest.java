@@ -14,6 +14,7 @@ import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.AnnouncerFixture;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
+import dev.metallbj.text.ProblemFormats;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,6 +102,17 @@ class DataPathAnalyzerTest {
 
         addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.12"), 24, false));
         assertEquals(List.of("kernel_answers eth0"), keys());
+    }
+
+    @Test
+    void theControllerReadsTheIpsOnlyIfTheMessageNamesThemAll() {
+        List<String> ips = List.of("198.51.100.200", "198.51.100.201", "198.51.100.202", "198.51.100.203");
+        for (int count = 1; count <= ips.size(); count++) {
+            addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse(ips.get(count - 1)), 32, false));
+            assertEquals(
+                    count < ips.size() ? ips.subList(0, count) : List.of(),
+                    ProblemFormats.parseLocalAddresses(analyze().getFirst().text()));
+        }
     }
 
     @Test
