@@ -94,7 +94,7 @@ class AddressFaultsTest {
     @Test
     void theFixForARequestedIpMentionsMovingItsHolder() {
         cluster.pending("dns", "AddressInUse", "address also in use by shop/web");
-        cluster.run("/doctor").assertHas(1, "request another IP for the Service that has this one, which breaks");
+        cluster.run("/doctor").assertHas(1, "request a free IP for the Service that has this one, which breaks");
     }
 
     @Test

@@ -14,8 +14,10 @@ import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.collect.AllocationReader;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.render.Overview;
 import dev.metallbj.controller.diagnosis.render.OverviewTracker;
@@ -39,9 +41,14 @@ import dev.metallbj.controller.placement.ImageArchitectures;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
+import dev.metallbj.controller.service.request.RequestedAddresses;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.runtime.kubernetes.model.Service;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -83,6 +90,8 @@ public final class TestCluster implements StatusSource {
     PoolUsage usage = new PoolUsage(1, 255, 0, 0);
     OnDemandState.Polled polled = OnDemandState.Polled.NOTHING;
     Map<String, String> namespaceLabels = Map.of();
+    Map<String, Map<String, String>> namespaces = Map.of();
+    OwnedAddresses owned = OwnedAddresses.NONE;
     IgnoredRequests ignored = IgnoredRequests.NONE;
     List<String> valuesObjects = List.of();
     String poolError = "";
@@ -153,6 +162,7 @@ public final class TestCluster implements StatusSource {
         boolean sharesIp;
         List<String> unknownAnnotations = List.of();
         List<String> awaitedFinalizers = List.of();
+        RequestedAddresses requested = ServiceInfo.NO_REQUEST;
         Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
         int podsPerNode = 1;
@@ -193,14 +203,15 @@ public final class TestCluster implements StatusSource {
                     sharesIp,
                     unknownAnnotations,
                     awaitedFinalizers,
+                    requested,
                     shortfall);
         }
     }
 
     /** The result of a plugin command. */
-    record Output(int exit, String text) {
+    public record Output(int exit, String text) {
         /** Asserts the exit code, and that the text has each part. Runs of spaces count as one. */
-        void assertHas(int expectedExit, String... parts) {
+        public void assertHas(int expectedExit, String... parts) {
             for (String part : parts) {
                 assertTrue(text.replaceAll(" +", " ").contains(part), () -> part + "\nis not in:\n" + text);
             }
@@ -214,6 +225,27 @@ public final class TestCluster implements StatusSource {
             speaker(name, true, START, "");
             reports.put(name, new Report());
         }
+    }
+
+    /** Returns a cluster with these stored objects, in which node a announces every IP. */
+    public static TestCluster with(PoolConfiguration config, OwnedAddresses owned, List<Service> stored) {
+        TestCluster cluster = new TestCluster();
+        cluster.pools = config.assignable();
+        cluster.poolError = config.problem().orElse("");
+        cluster.invalidPools = List.copyOf(config.invalidNames());
+        cluster.namespaces = config.namespaces();
+        cluster.owned = owned;
+        for (Service object : stored) {
+            ServiceAnnotations annotations = ServiceAnnotations.of(object.annotations());
+            TestService service = new TestService().on("a");
+            service.addresses = ServiceViews.ingress(object);
+            service.pool = annotations.allocatedFrom().orElse("");
+            service.unknownAnnotations = annotations.unknown();
+            service.requested = AllocationReader.requested(object, annotations);
+            service.shortfall = AllocationReader.failure(object, annotations);
+            cluster.services.put(ServiceViews.key(object), service);
+        }
+        return cluster;
     }
 
     static Pool pool(String name, String first, String last) {
@@ -329,7 +361,7 @@ public final class TestCluster implements StatusSource {
     }
 
     /** Returns each problem as {@code level id}. */
-    List<String> problems() {
+    public List<String> problems() {
         return diagnose().problems().stream()
                 .map(problem -> problem.level() + " " + problem.id())
                 .toList();
@@ -340,7 +372,7 @@ public final class TestCluster implements StatusSource {
         return Problem.ids(diagnose().notes());
     }
 
-    Output run(String command) {
+    public Output run(String command) {
         try {
             URI target = new URI(command + (command.contains("?") ? "&" : "?") + "exit=true");
             InMemoryExchange exchange = new InMemoryExchange("GET", target, "localhost");
@@ -403,6 +435,8 @@ public final class TestCluster implements StatusSource {
                 unloaded.contains(Topic.NODES) || unloaded.contains(Topic.SPEAKER_REPORTS) ? Map.of() : built,
                 new Config(hasServices ? pools : List.of(), hasAnnouncers ? advertisements : List.of()),
                 Map.of("home", usage),
+                owned,
+                namespaces,
                 hasServices ? infos : List.of(),
                 ignored,
                 Optional.of(new Announcers(facts, speakers.keySet(), advertisements))

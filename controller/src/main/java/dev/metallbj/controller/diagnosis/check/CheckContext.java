@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,9 @@ final class CheckContext {
 
     /** The fix for invalid pools, which is the same for all pending Services. */
     final String invalidPoolFix;
+
+    /** For each pool that allows no namespace, the namespaces that lose their IPs once it allows another one. */
+    final Map<String, Set<String>> unselectedNamespaces = new TreeMap<>();
 
     final Map<String, Set<String>> problemsByNode = new HashMap<>();
     final Map<String, Cause> speakerFailures = new HashMap<>();

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks pools and advertisements. A fault that affects no Service yet is a warning. */
@@ -43,9 +42,10 @@ final class ConfigurationChecks {
         for (Layer2Advertisement advertisement : config.advertisements()) {
             Set<String> missing = PoolSelection.of(advertisement, labels).missing();
             if (!missing.isEmpty()) {
-                ObjectName about = new ObjectName("L2Advertisement", advertisement.name());
+                ObjectName about = ObjectName.l2Advertisement(advertisement.name());
                 context.add(Cause.danglingReference(ProblemCode.UNKNOWN_POOL, about, "pool", missing)
-                        .fix("correct spec.ipAddressPools, or create the pool"));
+                        .fix("correct spec.ipAddressPools, or create the pool")
+                        .editing(about));
             }
         }
         Layer2Causes layer2 = new Layer2Causes(context);
@@ -97,12 +97,17 @@ final class ConfigurationChecks {
         if (l2.isEmpty()) {
             String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
             String text = "no " + kinds + " selects pool \"" + pool + "\"";
+            Optional<Layer2Advertisement> misspelled = findMisspelled(snapshot, pool);
             return Optional.of(Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text)
-                    .fix(correctPoolName(snapshot, pool) + "create an " + kinds + " with spec.ipAddressPools: [" + pool
-                            + "]" + createCommand(snapshot, pool)));
+                    .editing(misspelled.stream().toList())
+                    .fix(misspelled
+                                    .map(one -> correctPoolName(snapshot, one, pool))
+                                    .orElse("") + "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]"
+                            + createCommand(snapshot, pool)));
         }
         String text = "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
-        Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
+        Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text)
+                .editing(l2);
         return Optional.of(
                 sharesIp
                         ? cause.fix("remove spec.serviceSelectors, which cannot select a Service with the annotation"
@@ -111,18 +116,23 @@ final class ConfigurationChecks {
                         : cause.fix("label the Service, or add an entry that selects it to spec.serviceSelectors"));
     }
 
-    /** Starts the fix with an advertisement that names a missing pool, because that may be a typo for this pool. */
-    private static String correctPoolName(ClusterSnapshot snapshot, String pool) {
-        Set<String> existing =
-                snapshot.config().pools().stream().map(Pool::name).collect(Collectors.toSet());
+    /** Returns an advertisement that names a missing pool, because that may be a typo for this pool. */
+    private static Optional<Layer2Advertisement> findMisspelled(ClusterSnapshot snapshot, String pool) {
         return snapshot.config().advertisements().stream()
-                .filter(advertisement -> !existing.containsAll(advertisement.pools()))
-                .min(Comparator.comparing(advertisement -> !advertisement.name().equals(pool)))
-                .map(advertisement -> "L2Advertisement \"" + advertisement.name() + "\" names the missing "
-                        + Phrases.objects(
-                                "pool", advertisement.pools().stream().filter(name -> !existing.contains(name)))
-                        + ". If it is meant for \"" + pool + "\", correct its spec.ipAddressPools. Otherwise, ")
-                .orElse("");
+                .filter(advertisement ->
+                        missingPools(snapshot, advertisement).findAny().isPresent())
+                .min(Comparator.comparing(advertisement -> !advertisement.name().equals(pool)));
+    }
+
+    private static Stream<String> missingPools(ClusterSnapshot snapshot, Layer2Advertisement advertisement) {
+        return advertisement.pools().stream()
+                .filter(name -> snapshot.config().pool(name).isEmpty());
+    }
+
+    private static String correctPoolName(ClusterSnapshot snapshot, Layer2Advertisement advertisement, String pool) {
+        return "L2Advertisement \"" + advertisement.name() + "\" names the missing "
+                + Phrases.objects("pool", missingPools(snapshot, advertisement))
+                + ". If it is meant for \"" + pool + "\", correct its spec.ipAddressPools. Otherwise, ";
     }
 
     /** Returns nothing if the cluster uses BGP, because the pool may then be meant for either protocol. */

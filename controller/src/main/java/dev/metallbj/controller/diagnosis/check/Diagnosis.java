@@ -81,6 +81,7 @@ public record Diagnosis(
         context.decide(Check.NODES, () -> NodeChecks.run(context));
         new ReportChecks(context).run();
         IgnoredRequestChecks.run(context);
+        ReassignmentChecks.run(context);
         // The Service checks link each Service to the problems that were found above.
         List<ServiceStatus> services = ServiceChecks.run(context);
         context.decide(Check.BGP, () -> BgpChecks.run(context));

@@ -96,12 +96,14 @@ final class InterfaceChecks {
             return addFailure(fault).withLevel(Level.ERROR);
         }
         String subnet = networks.of(ip).subnets().getLast().toString();
-        String names = Phrases.l2Advertisements(context.election.advertisements(service));
+        List<Layer2Advertisement> advertisements = context.election.advertisements(service);
+        String names = Phrases.l2Advertisements(advertisements);
         if (fault.kind() == Kind.NOT_ALLOWED) {
             String text = "the subnet " + subnet + " is on interface " + fault.interfaceName()
                     + ", which is not in spec.interfaces of " + names;
             return Cause.error(ProblemCode.NO_INTERFACE, ObjectName.pool(service.pool()), text)
                     .fix("add " + fault.interfaceName() + " to spec.interfaces of " + names)
+                    .editing(advertisements)
                     .withValue(fault.interfaceName())
                     .groupedBy(subnet);
         }
@@ -112,6 +114,7 @@ final class InterfaceChecks {
                                 : "select only nodes in that subnet with the nodeSelectors of " + names
                                         + " (which also moves its other IPs to them)")
                         + ", or give node " + node + " an address in it")
+                .editing(service.isLocal() ? List.of() : advertisements)
                 .withValue(subnet);
     }
 

@@ -54,7 +54,16 @@ final class Layer2Causes {
 
         /** Returns the object at fault. An advertisement may cover many pools, and must still be one problem. */
         ObjectName about() {
-            return new ObjectName("L2Advertisement", advertisements.getFirst().name());
+            return ObjectName.l2Advertisement(advertisements.getFirst().name());
+        }
+
+        /** Records the objects that the fix for this rule edits. */
+        Cause withEdits(Exclusion rule, Cause cause) {
+            return switch (rule) {
+                case NOT_SELECTED -> cause.editing(advertisements);
+                case ADDRESS_OF_ANOTHER_NODE -> cause.editing(ObjectName.pool(pool));
+                default -> cause;
+            };
         }
     }
 
@@ -111,16 +120,19 @@ final class Layer2Causes {
                         inputs.nodeAddresses.isEmpty()
                                 ? Cause.error(ProblemCode.NO_ELIGIBLE_NODE, "no IPAddressPool contains the IP")
                                         .fix("add the IP to a pool")
+                                        .editing(ObjectName.ANY_POOL)
                                 : serviceLb());
             case SHARED_IP_WITH_SERVICE_SELECTOR -> {
-                String names = Phrases.l2Advertisements(inputs.advertisements.stream()
+                List<Layer2Advertisement> selective = inputs.advertisements.stream()
                         .filter(one -> !one.serviceSelectors().isEmpty())
-                        .toList());
+                        .toList();
+                String names = Phrases.l2Advertisements(selective);
                 String text = "a shared IP cannot be announced with the serviceSelectors of " + names;
                 yield Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, ObjectName.pool(inputs.pool), text)
                         .fix(
                                 "change spec.serviceSelectors of " + names
                                         + " so that they do not match the Service, if another L2Advertisement announces it. Otherwise, remove those selectors, or remove the Service's annotation metallb.io/allow-shared-ip, which can change its IP")
+                        .editing(selective)
                         .groupedBy(inputs.pool + "/shared-ip"));
             }
         };
@@ -143,7 +155,7 @@ final class Layer2Causes {
                 .map(NodeInfo::name)
                 .collect(Collectors.toSet());
         if (selected.isEmpty()) {
-            return Optional.of(noNode(inputs.about(), inputs.names(), selectors));
+            return Optional.of(noNode(inputs.about(), inputs.names(), selectors).editing(inputs.advertisements));
         }
         // Only the nodes on which the user expects the announcement explain the fault.
         Set<String> expected = inputs.isLocal && inputs.endpoints != null ? inputs.endpoints.servingNodes() : selected;
@@ -172,12 +184,12 @@ final class Layer2Causes {
             return Optional.of(noInterface(inputs, byRule.lastEntry().getValue()));
         }
         if (inputs.isLocal && inputs.endpoints != null) {
-            return Optional.of(noLocalEndpoint(byRule, inputs));
+            return Optional.of(inputs.withEdits(last, noLocalEndpoint(byRule, inputs)));
         }
         ProblemCode code = last == Exclusion.EXCLUDED_BY_LABEL ? ProblemCode.EXCLUDED : ProblemCode.NO_ELIGIBLE_NODE;
         String text = "no node of " + inputs.names() + " is eligible: " + describe(byRule, inputs);
-        return Optional.of(
-                Cause.error(code, inputs.about(), text).fix(remedy(last, byRule.getOrDefault(last, List.of()))));
+        return Optional.of(inputs.withEdits(
+                last, Cause.error(code, inputs.about(), text).fix(remedy(last, byRule.getOrDefault(last, List.of())))));
     }
 
     private Cause noLocalEndpoint(SortedMap<Exclusion, List<String>> byRule, Inputs inputs) {
@@ -238,6 +250,7 @@ final class Layer2Causes {
                 + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which + actual;
         return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
                 .fix(interfaceRemedy(inputs, allowed, nodes, exists) + (exists ? "" : EXCLUSION_HINT))
+                .editing(inputs.advertisements)
                 .withValue(String.join(",", allowed));
     }
 

@@ -111,6 +111,7 @@ final class ReachabilityChecks {
         return Optional.of(Cause.note(ProblemCode.CONFIGURATION_WARNING, ObjectName.pool(service.pool()), text)
                 .fix("if the clients are on the network of " + name + ", add " + name + " to spec.interfaces of "
                         + names)
+                .editing(advertisements)
                 .withValue(ip.family().toString())
                 .groupedBy(service.pool() + "/" + name));
     }

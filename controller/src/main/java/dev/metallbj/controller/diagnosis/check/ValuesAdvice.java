@@ -1,45 +1,40 @@
 package dev.metallbj.controller.diagnosis.check;
 
+import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** Points a fix to the chart values if it edits one of their objects, because the controller would revert the edit. */
 final class ValuesAdvice {
-    /** The output of {@link Phrases#l2Advertisements}. */
-    private static final Pattern ADVERTISEMENTS = Pattern.compile("L2Advertisements? (\"[^\"]+\"(, | and )?)+");
+    /** The codes whose fix always edits a pool. Other causes name their objects in {@link Cause#edits}. */
+    private static final Set<ProblemCode> POOL_CODES = Set.of(
+            ProblemCode.POOL_EXHAUSTED,
+            ProblemCode.SECOND_FAMILY_MISSING,
+            ProblemCode.REQUEST_NOT_ALLOWED,
+            ProblemCode.NODES_IN_POOL,
+            ProblemCode.GATEWAY_ADDRESS,
+            ProblemCode.BROADCAST_ADDRESS,
+            ProblemCode.NETWORK_ADDRESS,
+            ProblemCode.NOT_ON_LINK,
+            ProblemCode.ADDRESS_CONFLICT,
+            ProblemCode.DUPLICATE_ANSWER,
+            ProblemCode.KERNEL_ANSWERS);
 
     private ValuesAdvice() {}
 
     /** Appends that advice to the fix, if it applies. */
     static Cause addTo(Cause cause, ClusterSnapshot snapshot) {
-        String kind = switch (cause.code()) {
-            case POOL_EXHAUSTED,
-                    SECOND_FAMILY_MISSING,
-                    REQUEST_NOT_ALLOWED,
-                    NODES_IN_POOL,
-                    GATEWAY_ADDRESS,
-                    BROADCAST_ADDRESS,
-                    NETWORK_ADDRESS,
-                    NOT_ON_LINK,
-                    ADDRESS_CONFLICT,
-                    DUPLICATE_ANSWER,
-                    KERNEL_ANSWERS -> "IPAddressPool";
-            case NO_ADVERTISEMENT, NO_INTERFACE, ANNOUNCED_OUTSIDE_SUBNET, CONFIGURATION_WARNING -> "L2Advertisement";
-            // These codes have many causes, and only the fix shows which object it edits.
-            case NO_ELIGIBLE_NODE, NO_LOCAL_ENDPOINT ->
-                cause.remedy().contains("L2Advertisement")
-                        ? "L2Advertisement"
-                        : cause.remedy().contains(" pool") ? "IPAddressPool" : "";
-            default -> cause.about().kind().equals("L2Advertisement") ? "L2Advertisement" : "";
-        };
+        List<ObjectName> edits =
+                POOL_CODES.contains(cause.code()) ? List.of(poolOf(cause, snapshot.config())) : cause.edits();
         List<String> objects = snapshot.installation().valuesObjects().stream()
-                .filter(object -> object.startsWith(kind + " ")
-                        && concerns(cause, kind, object.substring(kind.length() + 1), snapshot))
+                .filter(object -> edits.stream().anyMatch(edited -> matches(edited, object)))
                 .toList();
         return objects.isEmpty()
                 ? cause
@@ -47,22 +42,20 @@ final class ValuesAdvice {
                         + ", edit the chart values and upgrade the release.");
     }
 
-    /** An advertisement must be named. A cause that identifies no pool may concern any of them. */
-    private static boolean concerns(Cause cause, String kind, String name, ClusterSnapshot snapshot) {
-        if (kind.equals("L2Advertisement")) {
-            return ADVERTISEMENTS
-                    .matcher(cause.text() + " " + cause.remedy())
-                    .results()
-                    .anyMatch(names -> names.group().contains('"' + name + '"'));
-        }
-        if (kind.equals(cause.about().kind())) {
-            return name.equals(cause.about().name());
+    private static boolean matches(ObjectName edited, String valuesObject) {
+        String name = edited.kind() + " " + edited.name();
+        return edited.equals(ObjectName.ANY_POOL) ? valuesObject.startsWith(name) : valuesObject.equals(name);
+    }
+
+    private static ObjectName poolOf(Cause cause, Config config) {
+        if (cause.about().kind().equals(ObjectName.ANY_POOL.kind())) {
+            return cause.about();
         }
         return IpAddress.tryParse(cause.value())
-                .flatMap(snapshot.config()::poolOf)
-                .or(() -> snapshot.config().pool(cause.value()))
+                .flatMap(config::poolOf)
+                .or(() -> config.pool(cause.value()))
                 .map(Pool::name)
-                .orElse(name)
-                .equals(name);
+                .map(ObjectName::pool)
+                .orElse(ObjectName.ANY_POOL);
     }
 }

@@ -21,6 +21,7 @@ import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
@@ -66,6 +67,7 @@ public final class SnapshotCollector {
         return serviceChanges.get()
                 + unloaded().hashCode()
                 + caches.services().rejectedWrites().size()
+                + caches.services().ownedAddresses().hashCode()
                 + caches.pools().changes()
                 + caches.valuesError().get().hashCode()
                 + caches.valuesObjects().get().hashCode()
@@ -130,6 +132,8 @@ public final class SnapshotCollector {
                 unloaded.contains(Topic.SPEAKER_REPORTS) ? Map.of() : reports(nodes.keySet()),
                 config,
                 usage(),
+                caches.services().ownedAddresses(),
+                caches.pools().selectableNamespaces(),
                 hasServices ? services(config) : List.of(),
                 hasServices ? ignoredRequests(config) : IgnoredRequests.NONE,
                 announcers,
@@ -173,7 +177,7 @@ public final class SnapshotCollector {
         List<ExternalIp> externalIps = new ArrayList<>();
         List<UnmanagedIp> unmanagedIps = new ArrayList<>();
         for (Service service : caches.services().services()) {
-            if (service.getSpec().type().equals("LoadBalancer") && !isManaged(service)) {
+            if (ServiceViews.isLoadBalancer(service) && !isManaged(service)) {
                 List<LoadBalancerIngress> ingress =
                         service.getStatus().loadBalancer().ingress();
                 if (ingress.isEmpty()) {
@@ -301,7 +305,7 @@ public final class SnapshotCollector {
     }
 
     private boolean isManaged(Service service) {
-        return service.getSpec().type().equals("LoadBalancer")
+        return ServiceViews.isLoadBalancer(service)
                 && service.getSpec().loadBalancerClass().equals(caches.loadBalancerClass());
     }
 
@@ -337,10 +341,7 @@ public final class SnapshotCollector {
                         .map(Pool::name)
                         .orElse(assignedFrom))
                 .orElse("");
-        Optional<AllocationFailure> condition = service.getStatus()
-                .assigned()
-                .filter(one -> !one.reason().equals("Assigned"))
-                .map(one -> new AllocationFailure(one.reason(), one.message(), annotations.addressPool()));
+        Optional<AllocationFailure> condition = AllocationReader.failure(service, annotations);
         Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
                 .map(error -> new AllocationFailure(
                         AllocationFailure.WRITE_REJECTED, "the status update failed: " + error, ""));
@@ -356,6 +357,7 @@ public final class SnapshotCollector {
                 !annotations.allowSharedIp().isEmpty(),
                 annotations.unknown(),
                 service.awaitedFinalizers(),
+                AllocationReader.requested(service, annotations),
                 rejection.or(() -> condition));
     }
 }

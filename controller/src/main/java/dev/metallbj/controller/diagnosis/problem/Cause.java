@@ -1,5 +1,7 @@
 package dev.metallbj.controller.diagnosis.problem;
 
+import dev.metallbj.config.Layer2Advertisement;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -9,12 +11,27 @@ import java.util.TreeSet;
  * @param value the offending value; may be empty
  * @param text what is wrong, without the number of affected Services
  * @param remedy the fix, with commands between backticks
+ * @param title the code's title, unless this cause has a more exact one
+ * @param edits the objects that the fix edits, as far as the code and {@code about} do not show them
  */
 public record Cause(
-        String id, ProblemCode code, Level level, ObjectName about, String value, String text, String remedy) {
+        String id,
+        ProblemCode code,
+        Level level,
+        ObjectName about,
+        String value,
+        String text,
+        String remedy,
+        String title,
+        List<ObjectName> edits) {
     public Cause {
         text = Phrases.terminate(text);
         remedy = Phrases.terminate(remedy);
+    }
+
+    /** Creates a cause with the title of its code. */
+    public Cause(String id, ProblemCode code, Level level, ObjectName about, String value, String text, String remedy) {
+        this(id, code, level, about, value, text, remedy, code.title(), List.of());
     }
 
     /** Creates an error that is identified by its code and its object. */
@@ -42,31 +59,44 @@ public record Cause(
         return warning(code, about, text).withValue(String.join(",", new TreeSet<>(names)));
     }
 
-    /** Returns the code's title, except that a pool which only lacks an IP family is not called exhausted. */
-    public String title() {
-        boolean namesFullPool = about.equals(ObjectName.pool(value));
-        return code == ProblemCode.POOL_EXHAUSTED && !namesFullPool ? "Pool lacks an IP family" : code.title();
-    }
-
     public Cause fix(String other) {
-        return new Cause(id, code, level, about, value, text, other);
+        return new Cause(id, code, level, about, value, text, other, title, edits);
     }
 
     /** Appends a sentence to the text. */
     public Cause withRemark(String sentence) {
-        return new Cause(id, code, level, about, value, text + " " + sentence, remedy);
+        return new Cause(id, code, level, about, value, text + " " + sentence, remedy, title, edits);
     }
 
     public Cause withLevel(Level other) {
-        return new Cause(id, code, other, about, value, text, remedy);
+        return new Cause(id, code, other, about, value, text, remedy, title, edits);
     }
 
     public Cause withValue(String other) {
-        return new Cause(id, code, level, about, other, text, remedy);
+        return new Cause(id, code, level, about, other, text, remedy, title, edits);
+    }
+
+    /** Replaces the code's title. Causes with the same ID must have the same title. */
+    public Cause withTitle(String other) {
+        return new Cause(id, code, level, about, value, text, remedy, other, edits);
+    }
+
+    /** Records that the fix edits this object. */
+    public Cause editing(ObjectName object) {
+        return new Cause(id, code, level, about, value, text, remedy, title, List.of(object));
+    }
+
+    /** Records that the fix edits these advertisements. */
+    public Cause editing(List<Layer2Advertisement> advertisements) {
+        List<ObjectName> names = advertisements.stream()
+                .map(advertisement -> ObjectName.l2Advertisement(advertisement.name()))
+                .toList();
+        return new Cause(id, code, level, about, value, text, remedy, title, names);
     }
 
     /** Identifies the cause by its code and this key, instead of its object. */
     public Cause groupedBy(String key) {
-        return new Cause(key.isEmpty() ? code.toString() : code + "/" + key, code, level, about, value, text, remedy);
+        String other = key.isEmpty() ? code.toString() : code + "/" + key;
+        return new Cause(other, code, level, about, value, text, remedy, title, edits);
     }
 }

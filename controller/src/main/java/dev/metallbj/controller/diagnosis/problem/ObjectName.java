@@ -8,6 +8,9 @@ public record ObjectName(String kind, String name) {
     /** The installation as a whole. */
     public static final ObjectName CLUSTER = new ObjectName("Cluster", "");
 
+    /** Whichever pool the user chooses. */
+    public static final ObjectName ANY_POOL = pool("");
+
     public static ObjectName node(String name) {
         return new ObjectName("Node", name);
     }
@@ -23,6 +26,10 @@ public record ObjectName(String kind, String name) {
 
     public static ObjectName pool(String name) {
         return new ObjectName("IPAddressPool", name);
+    }
+
+    public static ObjectName l2Advertisement(String name) {
+        return new ObjectName("L2Advertisement", name);
     }
 
     public static ObjectName peer(String name) {

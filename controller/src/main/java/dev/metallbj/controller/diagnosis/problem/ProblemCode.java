@@ -48,6 +48,7 @@ public enum ProblemCode {
     REQUEST_NOT_ALLOWED(Check.ALLOCATION, "No pool allows the request"),
     INVALID_REQUEST(Check.ALLOCATION, "Invalid IP request"),
     SECOND_FAMILY_MISSING(Check.ALLOCATION, "Second IP family missing"),
+    IP_NOT_REASSIGNABLE(Check.ALLOCATION, "Service could not get its IP again"),
     NOT_ASSIGNED(Check.ALLOCATION, "Service not processed"),
     WRITE_REJECTED(Check.ALLOCATION, "Status update rejected"),
     UNKNOWN_ANNOTATION(Check.ALLOCATION, "Unknown annotation"),

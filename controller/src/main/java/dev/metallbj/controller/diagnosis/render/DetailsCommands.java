@@ -276,8 +276,13 @@ public final class DetailsCommands {
                 return "No Service has " + ip + ": it is an address of node " + node.name() + ".";
             }
         }
-        Optional<String> free = snapshot.config().poolOf(ip).map(pool -> "free in pool \"" + pool.name() + "\"");
-        return "No Service has " + ip + ": it is " + free.orElse("in no pool") + ".";
+        Optional<String> state = snapshot.config()
+                .poolOf(ip)
+                .map(pool -> snapshot.skipped()
+                        .reasonToWithhold(ip, pool)
+                        .map(reason -> "skipped in pool \"" + pool.name() + "\", because " + reason)
+                        .orElse("free in pool \"" + pool.name() + "\""));
+        return "No Service has " + ip + ": it is " + state.orElse("in no pool") + ".";
     }
 
     private static boolean isFailure(ServiceStatus status) {

@@ -48,7 +48,7 @@ public record PoolRow(
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<ObjectName> advertisements = Stream.concat(
                         snapshot.config().advertisementsOf(pool.name()).stream()
-                                .map(one -> new ObjectName("L2Advertisement", one.name())),
+                                .map(one -> ObjectName.l2Advertisement(one.name())),
                         snapshot.bgp().advertisementsOf(pool.name()).stream()
                                 .map(one -> new ObjectName("BGPAdvertisement", one.name())))
                 .toList();

@@ -4,7 +4,9 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.allocator.SkippedAddresses;
 import dev.metallbj.controller.bootstrap.migration.MigrationState;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.placement.ImageArchitectures;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param speakers the speaker Pod of each node
  * @param reports the ConfigurationState of each node's speaker
  * @param config the pools and L2Advertisements in effect
+ * @param owned the IPs of the nodes, gateways and API servers
+ * @param namespaces every namespace with its labels; empty if no pool selects namespaces
  * @param services the LoadBalancer Services of this installation, sorted by namespace and name
  * @param ignored the Services whose apparent request for an IP has no effect
  * @param announcers the inputs for choosing home nodes; empty until they are loaded
@@ -41,6 +45,8 @@ public record ClusterSnapshot(
         Map<String, SpeakerReport> reports,
         Config config,
         Map<String, PoolUsage> pools,
+        OwnedAddresses owned,
+        Map<String, Map<String, String>> namespaces,
         List<ServiceInfo> services,
         IgnoredRequests ignored,
         Optional<Announcers> announcers,
@@ -119,7 +125,19 @@ public record ClusterSnapshot(
         OnDemandState state = new OnDemandState(
                 false, Map.of(), endpoints, BgpState.NONE, List.of(), OnDemandState.Polled.NOTHING, List.of());
         return new ClusterSnapshot(
-                time, installation, nodes, speakers, reports, config, pools, services, ignored, announcers, state);
+                time,
+                installation,
+                nodes,
+                speakers,
+                reports,
+                config,
+                pools,
+                owned,
+                namespaces,
+                services,
+                ignored,
+                announcers,
+                state);
     }
 
     /** Returns the endpoints of a Service, or null if they are unknown. */
@@ -190,6 +208,13 @@ public record ClusterSnapshot(
                 .filter(node -> report(node).links().stream()
                         .anyMatch(link -> link.mac().equals(mac)))
                 .findFirst();
+    }
+
+    /** Returns the IPs that the controller skips, apart from those of other classes. Parses the IPs of all Services. */
+    public SkippedAddresses skipped() {
+        Set<IpAddress> assigned =
+                services.stream().flatMap(service -> service.ips().stream()).collect(Collectors.toSet());
+        return SkippedAddresses.of(owned, assigned, ip -> config.poolOf(ip).isPresent());
     }
 
     /** Returns whether every address of at least one of the pool's families is assigned. */

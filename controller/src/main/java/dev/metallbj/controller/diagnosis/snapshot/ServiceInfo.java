@@ -6,6 +6,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.RequestedAddresses;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param isLocal whether {@code externalTrafficPolicy} is {@code Local}
  * @param unknownAnnotations the keys with a MetalLB prefix that have no effect
  * @param awaitedFinalizers empty unless the Service is being deleted
+ * @param requested the IPs that it requests
  * @param allocationFailure present if the controller reports that the Service lacks an IP that it requests
  */
 public record ServiceInfo(
@@ -34,11 +36,14 @@ public record ServiceInfo(
         boolean sharesIp,
         List<String> unknownAnnotations,
         List<String> awaitedFinalizers,
+        RequestedAddresses requested,
         Optional<AllocationFailure> allocationFailure) {
     public static final Comparator<ServiceInfo> ORDER = Comparator.comparing(ServiceInfo::key);
 
     /** The key of a Service that does not exist yet. Its endpoints are unknown, rather than missing. */
     public static final ServiceKey HYPOTHETICAL = new ServiceKey("", "");
+
+    public static final RequestedAddresses NO_REQUEST = new RequestedAddresses.None();
 
     /**
      * Why a Service lacks an IP: its condition {@code metallb.io/Assigned}, or the API server's rejection of it.
@@ -53,7 +58,19 @@ public record ServiceInfo(
     public static ServiceInfo of(ServiceKey key, List<String> addresses, String pool) {
         List<String> none = List.of();
         return new ServiceInfo(
-                key, Instant.EPOCH, Map.of(), addresses, pool, none, empty(), false, false, none, none, empty());
+                key,
+                Instant.EPOCH,
+                Map.of(),
+                addresses,
+                pool,
+                none,
+                empty(),
+                false,
+                false,
+                none,
+                none,
+                NO_REQUEST,
+                empty());
     }
 
     /** Returns {@code namespace/name}. */
@@ -64,6 +81,11 @@ public record ServiceInfo(
     /** Returns whether the Service is in this namespace. An empty string matches all namespaces. */
     public boolean isIn(String namespace) {
         return namespace.isEmpty() || namespace.equals(key.namespace());
+    }
+
+    /** Returns whether the Service requests specific IPs, even malformed ones. */
+    public boolean requestsIps() {
+        return !(requested instanceof RequestedAddresses.None);
     }
 
     public String homeNode() {
@@ -95,6 +117,7 @@ public record ServiceInfo(
                 sharesIp,
                 unknownAnnotations,
                 awaitedFinalizers,
+                requested,
                 allocationFailure);
     }
 }

@@ -102,7 +102,7 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService labelled(Map<String, String> newLabels) {
+        public TestService labelled(Map<String, String> newLabels) {
             labels = newLabels;
             return this;
         }
