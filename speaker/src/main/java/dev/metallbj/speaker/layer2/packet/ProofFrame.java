@@ -11,8 +11,8 @@ import javax.crypto.Mac;
  * The content of the frame with which speakers that cannot gossip show each other that they run (behaviour 7.2).
  *
  * <p>The frame is a broadcast ARP request (RFC 826) from the interface's own address for {@link LivenessProbe#TARGET}.
- * The content fills its 18 bytes of padding, and ends with a keyed hash that no proxy or kernel can produce. The
- * time and the {@link Reach} follow, each with another hash. Immutable.
+ * Its padding has the content, the time and the {@link Reach}, and ends with a keyed hash that no proxy or kernel can
+ * produce. Six unused bytes precede the time, and six follow it. Immutable.
  *
  * @param sender the lower 16 bits of the hash code of the sender's node name
  * @param counter changes with every frame on an interface, 0 to 255
@@ -32,27 +32,22 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
     public static final int LENGTH = EthernetFrame.MIN_LENGTH + 12 + Reach.LENGTH + 6;
 
     private static final int TIME = EthernetFrame.MIN_LENGTH;
-    private static final int TIME_TAG = TIME + 6;
-    private static final int REACH = TIME_TAG + 6;
-    private static final int REACH_TAG = REACH + Reach.LENGTH;
+    private static final int REACH = TIME + 12;
+    private static final int TAG = REACH + Reach.LENGTH;
     private static final int RESPONDS = 0x80;
     private static final int CONTENT_LENGTH = 12;
     private static final int COVERED_LENGTH = CONTENT_LENGTH + Long.BYTES + Reach.LENGTH;
 
     /**
-     * Everything that a frame carries. The time and the keyed hashes have 48 bits.
+     * Everything that a frame carries. The time and the keyed hash have 48 bits.
      *
      * @param millis the time of the clock that the speakers share through these frames
-     * @param tag covers the content
-     * @param timeTag also covers the time
-     * @param reachTag also covers the reach
+     * @param tag the keyed hash of the node name, the content, the time and the reach
      */
-    public record Signed(ProofFrame content, long millis, Reach reach, long tag, long timeTag, long reachTag) {
-        /** Returns whether the node has signed this with the key. The other two tags are written only for 0.8.9. */
+    public record Signed(ProofFrame content, long millis, Reach reach, long tag) {
+        /** Returns whether the node has signed this with the key. */
         public boolean isFrom(String node, Mac key) {
-            ByteBuffer covered = ByteBuffer.allocate(COVERED_LENGTH);
-            return sender(node) == content.sender
-                    && reachTag == hash(node, reach.write(content.write(covered).putLong(millis)), key);
+            return sender(node) == content.sender && tag == content.hash(node, millis, reach, key);
         }
 
         /** Returns the whole frame, from the interface's IPv4 address, or from 0 if it has none. */
@@ -67,17 +62,15 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
                     0,
                     LivenessProbe.TARGET.v4Bits());
             content.write(ByteBuffer.wrap(out).position(ArpView.END));
-            NetworkOrder.writeU48(out, ArpView.END + CONTENT_LENGTH, tag);
             NetworkOrder.writeU48(out, TIME, millis);
-            NetworkOrder.writeU48(out, TIME_TAG, timeTag);
             reach.write(ByteBuffer.wrap(out).position(REACH));
-            NetworkOrder.writeU48(out, REACH_TAG, reachTag);
+            NetworkOrder.writeU48(out, TAG, tag);
             return out;
         }
     }
 
     /**
-     * A captured frame whose tags have not been verified yet.
+     * A captured frame whose tag has not been verified yet.
      *
      * @param senderIp the address of the interface that sent it; 0.0.0.0 if that has no IPv4 address
      */
@@ -99,17 +92,16 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
         return addressee == ALL || addressee == addressee(node);
     }
 
-    /** Adds the time, the reach and the tags with which the node sends this content. */
+    /** Adds the time, the reach and the tag with which the node sends this content. */
     public Signed sign(String node, long millis, Reach reach, Mac key) {
-        ByteBuffer covered = ByteBuffer.allocate(COVERED_LENGTH);
-        long tag = hash(node, write(covered), key);
-        long timeTag = hash(node, covered.putLong(millis), key);
-        return new Signed(this, millis, reach, tag, timeTag, hash(node, reach.write(covered), key));
+        return new Signed(this, millis, reach, hash(node, millis, reach, key));
     }
 
-    private static long hash(String node, ByteBuffer written, Mac key) {
+    private long hash(String node, long millis, Reach reach, Mac key) {
+        ByteBuffer covered =
+                reach.write(write(ByteBuffer.allocate(COVERED_LENGTH)).putLong(millis));
         key.update(node.getBytes(StandardCharsets.UTF_8));
-        key.update(written.slice(0, written.position()));
+        key.update(covered.flip());
         return NetworkOrder.readU48(key.doFinal(), 0);
     }
 
@@ -138,9 +130,7 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
                 new ProofFrame(sender, counter, (flags & RESPONDS) != 0, flags & ALL, in.getInt(), in.getInt()),
                 NetworkOrder.readU48(frame, TIME),
                 Reach.read(frame, REACH),
-                NetworkOrder.readU48(frame, ArpView.END + CONTENT_LENGTH),
-                NetworkOrder.readU48(frame, TIME_TAG),
-                NetworkOrder.readU48(frame, REACH_TAG));
+                NetworkOrder.readU48(frame, TAG));
         return Optional.of(new Received(
                 signed,
                 new MacAddress(EthernetFrame.source(frame)),

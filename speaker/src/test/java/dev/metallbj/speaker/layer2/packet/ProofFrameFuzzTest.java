@@ -38,16 +38,16 @@ final class ProofFrameFuzzTest {
     }
 
     @Test
-    void anyChangeOfTheContentTimeReachOrLastTagInvalidatesTheProof() {
+    void anyChangeOfTheContentTimeReachOrTagInvalidatesTheProof() {
         for (int i = 0; i < INPUTS; i++) {
             ProofFrame.Signed signed = proof().sign(NODE, TIME, reach, key);
             byte[] frame = signed.toBytes(MAC, 0);
-            frame[random.nextInt(ArpView.END, frame.length)] ^= (byte) random.nextInt(1, 256);
+            int position = random.nextInt(frame.length - ArpView.END);
+            frame[ArpView.END + position] ^= (byte) random.nextInt(1, 256);
 
             ProofFrame.Received received = read(frame).orElseThrow();
-            boolean isUnverifiedTag =
-                    received.signed().tag() != signed.tag() || received.signed().timeTag() != signed.timeTag();
-            assertEquals(isUnverifiedTag, received.signed().isFrom(NODE, key), received::toString);
+            boolean isUnused = (position >= 12 && position < 18) || (position >= 24 && position < 30);
+            assertEquals(isUnused, received.signed().isFrom(NODE, key), received::toString);
         }
     }
 

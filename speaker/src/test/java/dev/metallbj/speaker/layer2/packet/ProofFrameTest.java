@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.packet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
@@ -22,16 +23,11 @@ final class ProofFrameTest {
 
     /** Computed with Python's hmac module. */
     private static final ProofFrame.Signed SIGNED = new ProofFrame.Signed(
-            PROOF,
-            0x019b76daa800L,
-            new Reach(Reach.Side.CUT_OFF_ALONE, Set.of(0, 9, 255)),
-            0x1a7b197814c8L,
-            0x50c2349df102L,
-            0xb56314345656L);
+            PROOF, 0x019b76daa800L, new Reach(Reach.Side.CUT_OFF_ALONE, Set.of(0, 9, 255)), 0xb56314345656L);
 
     private static final String FRAME = "ffffffffffff 02005e100201 0806"
             + " 0001 0800 06 04 0001 02005e100201 c000020b 000000000000 cb0071ff"
-            + " 0d83 c8 81 01020304 fffffffe 1a7b197814c8" + " 019b76daa800 50c2349df102 02 0102" + "00".repeat(29)
+            + " 0d83 c8 81 01020304 fffffffe 000000000000" + " 019b76daa800 000000000000 02 0102" + "00".repeat(29)
             + "80 b56314345656";
 
     @Test
@@ -41,6 +37,15 @@ final class ProofFrameTest {
                 hex(FRAME), SIGNED.toBytes(MAC, IpAddress.parse("192.0.2.11").v4Bits()));
         assertEquals(
                 Optional.of(new ProofFrame.Received(SIGNED, MAC, IpAddress.parse("192.0.2.11"), "eth0")), read(FRAME));
+    }
+
+    @Test
+    void acceptsAFrameWhoseUnusedBytesAreFilled() {
+        String filled =
+                FRAME.replace("000000000000 019b76daa800 000000000000", "1a7b197814c8 019b76daa800 50c2349df102");
+
+        assertNotEquals(FRAME, filled);
+        assertTrue(read(filled).orElseThrow().signed().isFrom("n1", key("secret")));
     }
 
     @Test

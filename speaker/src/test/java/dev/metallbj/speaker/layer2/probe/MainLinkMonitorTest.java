@@ -229,7 +229,7 @@ class MainLinkMonitorTest {
 
     private static ProofFrame.Received frame(MacAddress source, String senderIp, String interfaceName) {
         var content = new ProofFrame(ProofFrame.sender(PEER), 0, true, ProofFrame.LOST, 0, 0);
-        var signed = new ProofFrame.Signed(content, 0, new Reach(Reach.Side.CONNECTED, Set.of()), 0, 0, 0);
+        var signed = new ProofFrame.Signed(content, 0, new Reach(Reach.Side.CONNECTED, Set.of()), 0);
         return new ProofFrame.Received(signed, source, IpAddress.parse(senderIp), interfaceName);
     }
 

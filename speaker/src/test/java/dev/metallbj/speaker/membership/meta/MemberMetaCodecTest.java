@@ -161,12 +161,12 @@ final class MemberMetaCodecTest {
                 Arguments.of("an unknown tag", "6d6c6a 01 03 02  7f 03 010203  01 01 00", plain),
                 Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 20", plain),
                 Arguments.of(
-                        "the flags and fields of older speakers",
+                        "unused flags and fields",
                         "6d6c6a 01 03 02  01 01 30  05 10 0000000000000102 0000000000000304"
                                 + "  06 05 13f21c5f 3c  07 08 0000000000000506  09 08 0000000000000708",
                         plain),
                 Arguments.of(
-                        "the address after the reach, as older speakers write it",
+                        "the address after the reach",
                         "6d6c6a 01 03 02  02 0a 02005e005301 65746830  03 0b 03 18 c6336400 c0 b1a5822a"
                                 + "  08 05 00 c6336407",
                         new MemberMeta(3, 2, false, List.of(COMPLETE), false)),
@@ -236,7 +236,7 @@ final class MemberMetaCodecTest {
         assertEquals(Optional.of(new MemberMeta(1, 1, true, many.subList(0, 21), true)), MemberMetaCodec.decode(bytes));
     }
 
-    /** Each interface has one IPv4 and three IPv6 subnets. A speaker of version 0.1.0 still sees all interfaces. */
+    /** Each interface has one IPv4 and three IPv6 subnets. */
     @Test
     void interfacesTakePriorityOverTheirSubnets() {
         MemberMeta large = new MemberMeta(2, 2, false, reaching("enp129s0f%d", 10), false);
