@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -57,8 +56,6 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
      */
     public record Scope(
             String namespace, String loadBalancerClass, Optional<String> speakers, String node, String ownPod) {}
-
-    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
 
     private final Scope scope;
     private final Informers informers;
@@ -295,15 +292,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
      * unreachable.
      */
     public boolean awaitReplacement(long millis) {
-        // Polls are counted instead of time, because the watch makes no progress either while the process is throttled.
-        long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
-        long end = System.nanoTime() + 6 * nanos;
-        for (long polls = nanos / POLL_INTERVAL_NANOS;
-                polls > 0 && !isReplaced() && System.nanoTime() - end < 0;
-                polls--) {
-            LockSupport.parkNanos(this, POLL_INTERVAL_NANOS);
-        }
-        return isReplaced();
+        return new WatchEventWaiter(System::nanoTime, LockSupport::parkNanos)
+                .await(this::isReplaced, Duration.ofMillis(millis));
     }
 
     private boolean isReplaced() {
