@@ -69,6 +69,12 @@ import org.slf4j.LoggerFactory;
 
 /** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
+    /** Chooses the announcer's dependencies, given the real ones. Called once, on the main thread. */
+    @FunctionalInterface
+    public interface DependencyAdapter {
+        AnnouncerDependencies adapt(AnnouncerSettings settings, AnnouncerDependencies real);
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
 
     /** A ready speaker still grows by a few MiB, just when a rollout needs it as a stand-in, which must not pause. */
@@ -124,7 +130,8 @@ public final class Speaker {
     private volatile boolean isRestarting;
 
     /** Creates the parts and opens the health port. */
-    private Speaker(Arguments flags, String node, String namespace) throws UsageException, StartupException {
+    private Speaker(Arguments flags, String node, String namespace, DependencyAdapter adapter)
+            throws UsageException, StartupException {
         this.flags = flags;
         this.node = node;
         this.namespace = namespace;
@@ -169,20 +176,26 @@ public final class Speaker {
         links = new LinkMonitor(ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn), this::linksChanged);
         addressChanges = gossipAddress.map(this::newAddressChangeDetector);
         announced = new AnnounceMetrics(metrics, node);
-        loop = new AnnouncerLoop(newAnnouncer(), inbox, health.loop("announcer"), ready);
+        loop = new AnnouncerLoop(newAnnouncer(adapter), inbox, health.loop("announcer"), ready);
     }
 
     /** Exits with 0 after SIGTERM, 1 if the speaker cannot start or needs a restart, and 2 if the command line is invalid. */
     public static void main(String[] args) {
-        System.exit(SpeakerFlags.commandLine().run(args, System.getenv(), System.out, System.err, Speaker::run));
+        runAndExit(args, (_, dependencies) -> dependencies);
     }
 
-    private static int run(Arguments flags) throws UsageException, StartupException {
+    /** Like {@link #main}, with other dependencies for the announcer. */
+    public static void runAndExit(String[] args, DependencyAdapter adapter) {
+        System.exit(SpeakerFlags.commandLine()
+                .run(args, System.getenv(), System.out, System.err, flags -> run(flags, adapter)));
+    }
+
+    private static int run(Arguments flags, DependencyAdapter adapter) throws UsageException, StartupException {
         String node = nodeName(flags);
         String namespace = CommonFlags.namespace(flags, CommonFlags.SERVICE_ACCOUNT_NAMESPACE);
         JsonLogging.start(flags.get(CommonFlags.LOG_LEVEL));
         logStartup(flags, node, namespace);
-        Speaker speaker = new Speaker(flags, node, namespace);
+        Speaker speaker = new Speaker(flags, node, namespace, adapter);
         DataPathCheck dataPath = speaker.newDataPathCheck();
         speaker.start();
         speaker.closeOnTermination();
@@ -239,7 +252,7 @@ public final class Speaker {
         return caches;
     }
 
-    private Announcer newAnnouncer() {
+    private Announcer newAnnouncer(DependencyAdapter adapter) {
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
         Captures captures = new Captures(new CaptureDependencies(
@@ -253,31 +266,32 @@ public final class Speaker {
                 System::nanoTime,
                 gossip.pauseDetector(),
                 gossipDueAt));
-        Optional<TrainingInterface> training = TrainingInterface.ifRequested(gossipAddress, captures);
+        AnnouncerSettings settings = new AnnouncerSettings(
+                node,
+                gossipAddress,
+                flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
+                SpeakerFlags.garpInterval(flags),
+                flags.get(SpeakerFlags.ON_CONFLICT) == OnConflict.REFUSE,
+                flags.get(SpeakerFlags.STAND_IN),
+                flags.get(SpeakerFlags.LAYER2_PROBES),
+                failoverTime,
+                SpeakerFlags.bootDelay(flags));
+        AnnouncerDependencies dependencies = new AnnouncerDependencies(
+                cluster,
+                gossip,
+                links::links,
+                carrier(gossipAddress, links),
+                neighbors,
+                routes::gateways,
+                captures,
+                inbox,
+                cluster,
+                reports,
+                System::nanoTime,
+                System::currentTimeMillis);
         return new Announcer(
-                new AnnouncerSettings(
-                        node,
-                        gossipAddress,
-                        flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
-                        SpeakerFlags.garpInterval(flags),
-                        flags.get(SpeakerFlags.ON_CONFLICT) == OnConflict.REFUSE,
-                        flags.get(SpeakerFlags.STAND_IN),
-                        flags.get(SpeakerFlags.LAYER2_PROBES),
-                        failoverTime,
-                        SpeakerFlags.bootDelay(flags)),
-                new AnnouncerDependencies(
-                        cluster,
-                        gossip,
-                        () -> training.isPresent() ? training.get().links() : links.links(),
-                        training.isPresent() ? training.get()::carrier : carrier(gossipAddress, links),
-                        neighbors,
-                        routes::gateways,
-                        training.isPresent() ? training.get() : captures,
-                        inbox,
-                        cluster,
-                        reports,
-                        System::nanoTime,
-                        System::currentTimeMillis),
+                settings,
+                adapter.adapt(settings, dependencies),
                 announced,
                 new OwnershipMetrics(metrics),
                 published,

@@ -2,8 +2,10 @@ package dev.metallbj.image.binary;
 
 import dev.metallbj.controller.Controller;
 import dev.metallbj.controller.InstallationCheck;
+import dev.metallbj.image.training.TrainingSpeaker;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.jvm.JarLauncher;
 import dev.metallbj.speaker.Speaker;
 import java.util.Arrays;
 
@@ -17,12 +19,21 @@ public final class Launcher {
         String[] flags = Arrays.stream(args).skip(1).toArray(String[]::new);
         switch (args.length == 0 ? "" : args[0]) {
             case "controller" -> Controller.main(flags);
-            case "speaker" -> Speaker.main(flags);
+            case "speaker" -> runSpeaker(flags);
             case "check" -> InstallationCheck.main(flags);
             default -> {
                 System.err.println("usage: metallb controller|speaker|check [ARGUMENT...]");
                 System.exit(CommandLine.MISUSED);
             }
+        }
+    }
+
+    /** The build checks the binary that it ships, which cannot load a jar as {@link JarLauncher} does. */
+    private static void runSpeaker(String[] flags) {
+        if (TrainingSpeaker.class.getName().equals(System.getProperty(JarLauncher.CLASS_PROPERTY))) {
+            TrainingSpeaker.main(flags);
+        } else {
+            Speaker.main(flags);
         }
     }
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.metallbj.runtime.jvm.JarLauncher;
+import dev.metallbj.speaker.Speaker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +48,16 @@ final class LoopbackTraining {
     private static final Duration SETTLING_PERIOD = Duration.ofSeconds(4);
 
     private static final char[] KEY_PASSWORD = "training".toCharArray();
+
+    private static final String SPEAKER_PROPERTIES = String.join(
+            " ",
+            "-Dmetallb.excludeFile=image/training/excludel2.yaml",
+            "-D" + JarLauncher.CLASS_PROPERTY + "=" + TrainingSpeaker.class.getName(),
+            "-D" + JarLauncher.JAR_PROPERTY + "="
+                    + TrainingSpeaker.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation());
 
     private record Component(String name, Process process, int metricsPort) {}
 
@@ -172,8 +184,14 @@ final class LoopbackTraining {
     private Component start(String kind, String name, boolean record, List<String> flags) throws Exception {
         int metricsPort = freePort();
         int healthPort = freePort();
+        // The shipped script sets the JVM's flags and class path, which the cache must match. Only the main class
+        // differs.
+        Path script = dist.resolve(kind + "/bin/metallb-" + kind);
         ProcessBuilder builder = new ProcessBuilder(
-                        dist.resolve(kind + "/bin/metallb-" + kind).toString(),
+                        "sh",
+                        "-c",
+                        Files.readString(script).replace(Speaker.class.getName(), JarLauncher.class.getName()),
+                        script.toString(),
                         "--namespace=training",
                         "--port=" + metricsPort,
                         "--health-probe-port=" + healthPort)
@@ -193,11 +211,7 @@ final class LoopbackTraining {
                         "KUBERNETES_SERVICE_HOST", apiHost,
                         "KUBERNETES_SERVICE_PORT", Integer.toString(apiPort)));
         String recording = " -XX:AOTMode=record -XX:AOTConfiguration=" + directory.resolve(kind + ".classes");
-        builder.environment()
-                .put(
-                        "JAVA_OPTS",
-                        "-Dmetallb.training=true -Dmetallb.excludeFile=image/training/excludel2.yaml"
-                                + (record ? recording : ""));
+        builder.environment().put("JAVA_OPTS", SPEAKER_PROPERTIES + (record ? recording : ""));
         Component component = new Component(name, builder.start(), metricsPort);
         running.add(component);
         await("the readiness of the " + name, () -> !get(healthPort, "/readyz").isEmpty());

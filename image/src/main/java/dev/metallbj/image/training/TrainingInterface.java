@@ -1,4 +1,4 @@
-package dev.metallbj.speaker;
+package dev.metallbj.image.training;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
@@ -28,24 +28,14 @@ final class TrainingInterface implements OpenLinks {
     private final Links links;
     private final OpenLinks captures;
 
-    private TrainingInterface(IpAddress gossipAddress, OpenLinks captures) {
+    /** @param captures gets no interface, but runs too, so that its code is cached */
+    TrainingInterface(IpAddress gossipAddress, OpenLinks captures) {
         int host = gossipAddress.v4Bits() & 0xff;
         MacAddress mac = new MacAddress(0x0200_0000_0000L + host);
         Link link = new Link(1, NAME, mac, IFF_UP_BROADCAST, true, false, true, Optional.empty(), Set.of(SUBNET));
         IpAddress address = IpAddress.ofV4(SUBNET.base().v4Bits() + 200 + host);
         this.links = new Links(List.of(link), Map.of(gossipAddress, NAME, address, NAME));
         this.captures = captures;
-    }
-
-    /**
-     * Returns the interface if this is the training run.
-     *
-     * @param captures gets no interface, but runs too, so that its code is cached
-     */
-    static Optional<TrainingInterface> ifRequested(Optional<IpAddress> gossipAddress, OpenLinks captures) {
-        return gossipAddress
-                .filter(_ -> Boolean.getBoolean("metallb.training"))
-                .map(ip -> new TrainingInterface(ip, captures));
     }
 
     Links links() {
