@@ -302,6 +302,7 @@ public final class Announcer {
 
     /** Applies the changes since the previous snapshot. */
     private void applyChanges(IterationInputs before) {
+        log.followMainLink(carrier.isDown(), inputs.now());
         gossipAddress.check(inputs.links(), inputs.group(), inputs.now());
         if (!inputs.links().all().equals(before.links().all())) {
             log.links(inputs.links().all());

@@ -56,6 +56,11 @@ public final class GossipCarrier {
         return carrierLost || joinAwaited ? interfaceName() : "";
     }
 
+    /** Returns whether the gossip interface had no carrier at the last poll. */
+    public boolean isDown() {
+        return carrierLost;
+    }
+
     /** Returns the interface that has the gossip address, or the empty string if it is not known. */
     public String interfaceName() {
         return seen.map(Carrier::interfaceName).orElse("");

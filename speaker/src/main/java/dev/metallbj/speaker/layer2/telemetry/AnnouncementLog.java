@@ -12,6 +12,7 @@ import dev.metallbj.speaker.layer2.standin.StandInChange;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.text.EventReason;
 import dev.metallbj.text.SpeakerFact;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class AnnouncementLog {
     private static final String PROTOCOL = "layer2";
     private static final int MAX_ITEMS_SHOWN = 20;
 
+    /** How long an Event waits for the main link, because two ports rarely return at exactly the same moment. */
+    private static final long MAIN_LINK_DELAY = Duration.ofMillis(250).toNanos();
+
     private final String node;
     private final ServiceLogFormatter lines;
     private final NoticeLog notices;
@@ -40,6 +44,8 @@ public final class AnnouncementLog {
     private final ArrayDeque<Runnable> pending = new ArrayDeque<>();
     private final AnnouncerProblemTracker problems = new AnnouncerProblemTracker();
     private boolean hasDecidedAll;
+    private boolean isMainLinkDown;
+    private long iterationTime;
     private long notBefore = Long.MIN_VALUE;
 
     /** Creates an instance without an {@link AnnouncedServices} listener. */
@@ -90,11 +96,17 @@ public final class AnnouncementLog {
      */
     public void announced(String service, String pool, List<IpAddress> ips, Origin origin, boolean isAssigned) {
         Move move = move(origin);
+        boolean isResumed = origin.cause() == Origin.Cause.RESUMED;
+        if (isResumed && isMainLinkDown && iterationTime > notBefore) {
+            notBefore = iterationTime + MAIN_LINK_DELAY;
+        }
         pending.add(() -> {
             lines.announced(service, pool, ips);
             if (isAssigned) {
+                // A second port alone may not end the outage, because the replies leave through the main link.
+                Move known = isResumed && isMainLinkDown ? new Move(move.from(), move.cause(), Optional.empty()) : move;
                 // Tools match MetalLB's whole message, so the details are only in the annotations.
-                events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned(), move.annotations());
+                events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned(), known.annotations());
             }
         });
     }
@@ -111,6 +123,12 @@ public final class AnnouncementLog {
         Optional<String> from =
                 Optional.of(origin.from()).filter(name -> !name.isEmpty() && origin.cause() != Origin.Cause.RESUMED);
         return new Move(from, cause, origin.outage());
+    }
+
+    /** Records whether the gossip interface has no carrier. Call it in each iteration, with monotonic nanoseconds. */
+    public void followMainLink(boolean isDown, long now) {
+        isMainLinkDown = isDown;
+        iterationTime = now;
     }
 
     /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
