@@ -185,6 +185,7 @@ public final class Controller implements AutoCloseable {
                 () -> valuesReconciler.map(ValuesReconciler::error).orElse(""),
                 this::valuesObjects,
                 health,
+                leadership::awaitsExpiry,
                 () -> Clients.unreachableSince(client)));
         endpoints = new EndpointWatch(client);
         assignedIps = new AssignedIpMetrics(

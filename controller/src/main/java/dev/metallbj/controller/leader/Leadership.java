@@ -85,6 +85,7 @@ public final class Leadership {
 
     private volatile Optional<Term> term = Optional.empty();
     private volatile boolean closed;
+    private volatile boolean awaitsExpiry;
     private volatile Optional<Informers> watch = Optional.empty();
     // The remaining fields belong to the loop's thread. The latest term is kept after it ends, for its last write.
     private Optional<Term> latest = Optional.empty();
@@ -132,6 +133,11 @@ public final class Leadership {
     private void stopWatch() {
         watch.ifPresent(Informers::close);
         watch = Optional.empty();
+    }
+
+    /** Returns whether the leader has stopped renewing the Lease, which has not expired yet. Thread-safe. */
+    public boolean awaitsExpiry() {
+        return awaitsExpiry;
     }
 
     /** Revokes the write permit now and ends the term soon after, without releasing the Lease. Thread-safe. */
@@ -275,6 +281,7 @@ public final class Leadership {
                 acquire();
             }
         }
+        awaitsExpiry = machine.awaitsExpiry(System.nanoTime());
         Optional<String> other = machine.otherHolder();
         if (other.isEmpty()) {
             stopWatch();

@@ -73,6 +73,26 @@ class StatusRequestsIT {
     }
 
     @Test
+    void aServiceThatWaitsForTheLeaseOfACrashedControllerOnlyHasToWait() {
+        cluster.applyPool("green", "192.0.2.0/24");
+        cluster.server().manifests().applyText("""
+                apiVersion: coordination.k8s.io/v1
+                kind: Lease
+                metadata: {name: metallb-controller}
+                spec: {holderIdentity: crashed, leaseDurationSeconds: 6}
+                """, ControllerCluster.SYSTEM, Map.of());
+        cluster.create("default", "web");
+        cluster.startController("--status-page-port=" + port, "--lease-retry-period=200ms");
+
+        await(
+                "the reason and the advice",
+                () -> get("story?service=default/web")
+                        .matches(
+                                "(?si).*takes over when the Lease expires.*wait until the controller has taken over.*"));
+        cluster.awaitIps("default", "web", "192.0.2.0");
+    }
+
+    @Test
     void aDeletedWebhookSecretIsNoProblemWhileTheWebhookWorks() {
         Controller controller =
                 cluster.startController("--webhook-mode=enabled", "--webhook-port=0", "--status-page-port=" + port);

@@ -10,6 +10,7 @@ import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The controller's permanent caches, and the settings that describe the installation. */
@@ -25,4 +26,5 @@ public record ControllerCaches(
         Supplier<String> valuesError,
         Supplier<List<String>> valuesObjects,
         Health health,
+        BooleanSupplier awaitsLeaseExpiry,
         Supplier<Optional<Instant>> apiUnreachableSince) {}

@@ -20,6 +20,7 @@ import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.crd.ConfigParser;
@@ -54,6 +55,12 @@ public final class SnapshotCollector {
     private static final Set<String> SHUTDOWN_TAINTS =
             Set.of("node.kubernetes.io/out-of-service", "node.cloudprovider.kubernetes.io/shutdown");
 
+    /** No controller can write this to a new Service, because none holds a valid Lease. */
+    private static final Optional<AllocationFailure> AWAITS_LEASE = Optional.of(new AllocationFailure(
+            PendingReason.LEADER_CHANGE.condition(),
+            "the previous controller did not release its Lease. The next one takes over when the Lease expires",
+            ""));
+
     private final ControllerCaches caches;
     private final AtomicLong serviceChanges = new AtomicLong();
 
@@ -75,6 +82,7 @@ public final class SnapshotCollector {
                 + caches.speakers().changes()
                 + caches.speakers().states().changes()
                 + caches.health().readinessFailures().hashCode()
+                + Boolean.hashCode(caches.awaitsLeaseExpiry().getAsBoolean())
                 + caches.apiUnreachableSince().get().hashCode();
     }
 
@@ -345,6 +353,7 @@ public final class SnapshotCollector {
         Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
                 .map(error -> new AllocationFailure(
                         AllocationFailure.WRITE_REJECTED, "the status update failed: " + error, ""));
+        boolean awaitsLease = addresses.isEmpty() && caches.awaitsLeaseExpiry().getAsBoolean();
         return new ServiceInfo(
                 key,
                 service.created(),
@@ -358,6 +367,6 @@ public final class SnapshotCollector {
                 annotations.unknown(),
                 service.awaitedFinalizers(),
                 AllocationReader.requested(service, annotations),
-                rejection.or(() -> condition));
+                rejection.or(() -> condition).or(() -> AWAITS_LEASE.filter(_ -> awaitsLease)));
     }
 }

@@ -32,6 +32,7 @@ public final class LeaseMachine {
     // holder may still be writing.
     private Optional<LeaseRecord> foreignRecord = Optional.empty();
     private OptionalLong blockedUntil = OptionalLong.empty();
+    private long blockedSince;
 
     private boolean requestInFlight;
     private long requestStartedAt;
@@ -109,6 +110,13 @@ public final class LeaseMachine {
     public Optional<String> otherHolder() {
         return lease.map(seen -> seen.record().holder())
                 .filter(holder -> !holder.isEmpty() && !holder.equals(identity));
+    }
+
+    /** Returns whether another holder has missed two renewals, and this replica only waits for its Lease to expire. */
+    public boolean awaitsExpiry(long now) {
+        return blockedUntil.isPresent()
+                && reached(blockedSince + 2 * settings.retryPeriod().toNanos(), now)
+                && !reached(blockedUntil.getAsLong(), now);
     }
 
     /** Returns the last observed {@link ObservedLease#lastWrite}. */
@@ -217,7 +225,7 @@ public final class LeaseMachine {
         if (seen.isEmpty()) {
             if (disappeared && !leading) {
                 // Deleting a Lease does not stop its holder, which may be a replica that was never observed.
-                blockedUntil = OptionalLong.of(now + settings.duration().toNanos());
+                block(settings.duration(), now);
             }
             return;
         }
@@ -230,9 +238,14 @@ public final class LeaseMachine {
         if (record.holder().isEmpty()) {
             blockedUntil = OptionalLong.empty();
         } else if (!foreignRecord.equals(Optional.of(record)) || blockedUntil.isEmpty()) {
-            blockedUntil = OptionalLong.of(now + duration(record).toNanos());
+            block(duration(record), now);
         }
         foreignRecord = Optional.of(record);
+    }
+
+    private void block(Duration duration, long now) {
+        blockedSince = now;
+        blockedUntil = OptionalLong.of(now + duration.toNanos());
     }
 
     private Duration duration(LeaseRecord record) {

@@ -59,6 +59,22 @@ class LeaseMachineTest {
     }
 
     @Test
+    void awaitsTheExpiryFromTheSecondMissedRenewalUntilItMayTakeTheLease() {
+        reads(0);
+        machine.read(seen(10, others("t1")), at(100));
+        machine.noticed(seen(11, others("t2")).orElseThrow(), at(2000));
+        poll(4000, seen(11, others("t2")));
+
+        assertFalse(machine.awaitsExpiry(at(5999)));
+        assertTrue(machine.awaitsExpiry(at(6000)));
+        assertTrue(machine.awaitsExpiry(at(16999)));
+        assertFalse(machine.awaitsExpiry(at(17000)), "a replica that cannot write the Lease has another problem");
+
+        machine.noticed(seen(12, others("t3")).orElseThrow(), at(7000));
+        assertFalse(machine.awaitsExpiry(at(7000)));
+    }
+
+    @Test
     void usesTheDurationStoredInTheLease() {
         reads(0);
         machine.read(seen(10, new LeaseRecord(OTHER, 1, "t", "t", 0)), at(100));
