@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,16 @@ final class SharingGroup {
      * @param limit considers only IPs before this one, which is in {@code limitRange}; null for no limit
      */
     @Nullable
-    AddressUse first(AllocationRequest request, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
+    AddressUse first(
+            AllocationRequest request,
+            Predicate<IpAddress> mayJoin,
+            @Nullable PoolRange limitRange,
+            @Nullable IpAddress limit) {
         for (AddressUse use : uses) {
             if (limitRange != null && limit != null && !isBefore(use, limitRange, limit)) {
                 return null;
             }
-            if (use.admits(request)) {
+            if (use.admits(request) && mayJoin.test(use.address())) {
                 return use;
             }
         }

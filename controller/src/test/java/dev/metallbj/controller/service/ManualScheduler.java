@@ -39,9 +39,14 @@ final class ManualScheduler implements Scheduler {
         for (int count = 0; !tasks.isEmpty() && tasks.element().time() <= end; count++) {
             assertTrue(count < MAX_TASKS_PER_RUN, "the tasks do not come to an end");
             Task task = tasks.remove();
-            now = task.time();
+            now = Math.max(now, task.time());
             task.work().run();
         }
-        now = end;
+        now = Math.max(now, end);
+    }
+
+    /** Advances the clock while a task runs. */
+    void spend(Duration time) {
+        now += time.toNanos();
     }
 }

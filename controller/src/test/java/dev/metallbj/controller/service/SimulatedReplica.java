@@ -225,6 +225,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     @Override
     public Optional<Service> get(ServiceKey key) {
         assertTrue(reads++ < MAX_READS_PER_EVENT, "the Services keep waking each other");
+        cluster.serviceRead();
         return Optional.ofNullable(cache.get(key));
     }
 

@@ -57,7 +57,9 @@ final class IpSelector {
         this.requested = ips.requested();
         this.requestedPool = service.annotations().addressPool();
         this.families = families;
-        this.current = parseStatus();
+        this.current = parseStatus().stream()
+                .filter(ip -> !ips.gateways().contains(ip))
+                .toList();
     }
 
     private List<IpAddress> parseStatus() {

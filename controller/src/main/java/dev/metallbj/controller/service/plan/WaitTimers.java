@@ -2,11 +2,12 @@ package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 
 /**
@@ -31,7 +32,7 @@ final class WaitTimers {
     }
 
     /** @param current the revision that was planned last */
-    record Timers(CurrentIps current, Map<Cause, Long> started) {}
+    private record Timers(CurrentIps current, Map<Cause, Long> started) {}
 
     /** For a deleted pool, a restore or a new sharing key. A reinstallation recreates its pools within this time. */
     final long longWait;
@@ -77,8 +78,12 @@ final class WaitTimers {
         byService.remove(service);
     }
 
-    Collection<Timers> all() {
-        return byService.values();
+    /** Passes each Service that has this timer, and its start time, to the action. */
+    void forEach(Cause cause, BiConsumer<CurrentIps, Long> action) {
+        byService
+                .values()
+                .forEach(timers -> Optional.ofNullable(timers.started().get(cause))
+                        .ifPresent(started -> action.accept(timers.current(), started)));
     }
 
     /** Returns the end of a wait that starts again with each later change, but only during the long wait. */
