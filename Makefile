@@ -97,7 +97,7 @@ fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
 	@$(MVN) -q -pl controller,speaker -am test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000 -Dtest.jit.level=4
 
 histories: toolchain ## Check IP allocation in 20,000 random histories with new seeds. HISTORIES=n sets the number; SEED=n sets the first seed.
-	@$(MVN) -q -pl controller -am test -Dtest=AllocationHistoryTest -Dtest.jit.level=4 \
+	@$(MVN) -q -pl controller -am test -Dtest=AllocationHistoryTest,ReplayedHistoryTest -Dtest.jit.level=4 \
 		-Dhistories=$(or $(HISTORIES),20000) -Dhistories.seed=$(or $(SEED),$$(date +%s))
 
 simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 checks the layer 2 property, or random histories for MINUTES=n; SEED=n or PLAN='...' replays a history.
