@@ -178,11 +178,22 @@ class AllocatorHistoryTest {
         /** Returns the expected IP. A node IP is used only if the pool holds nothing else, or if it is already shared. */
         private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family) {
             Optional<IpAddress> better = lowest(pool, applicant, family, false);
-            boolean holdsOthers = pool.ranges().stream()
+            return better.isPresent() || holdsOthers(pool, family) ? better : lowest(pool, applicant, family, true);
+        }
+
+        private boolean holdsOthers(Pool pool, IpFamily family) {
+            return pool.ranges().stream()
                     .filter(range -> range.family() == family)
                     .flatMap(range -> Stream.iterate(range.first(), range::contains, IpAddress::next))
                     .anyMatch(address -> pool.contains(address) && !nodes.containsKey(address));
-            return better.isPresent() || holdsOthers ? better : lowest(pool, applicant, family, true);
+        }
+
+        /** A free node IP is available only if the pool holds nothing else. */
+        private long offered(Pool pool, IpFamily family, Set<IpAddress> used) {
+            long skipped = nodes.keySet().stream()
+                    .filter(ip -> ip.family() == family && pool.contains(ip) && !used.contains(ip))
+                    .count();
+            return pool.size(family) - (holdsOthers(pool, family) ? skipped : 0);
         }
 
         private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family, boolean ofNodes) {
@@ -269,7 +280,11 @@ class AllocatorHistoryTest {
                 expected.put(
                         pool.name(),
                         new PoolCounters(
-                                v4, v6, pool.size(IpFamily.IPV4) - v4, pool.size(IpFamily.IPV6) - v6, services));
+                                v4,
+                                v6,
+                                offered(pool, IpFamily.IPV4, used) - v4,
+                                offered(pool, IpFamily.IPV6, used) - v6,
+                                services));
             }
             assertEquals(expected, allocator.counters(), where);
         }

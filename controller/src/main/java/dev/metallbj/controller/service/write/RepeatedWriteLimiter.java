@@ -6,11 +6,9 @@ import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.StoredState;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Limits how often the controller writes the same values to a Service again, which it does only if another client
@@ -47,9 +45,10 @@ public final class RepeatedWriteLimiter {
     }
 
     private final Map<ServiceKey, LastWrite> lastWrites = new HashMap<>();
-    private final Set<ServiceKey> reported = new HashSet<>();
+    /** Whether the conflict that was reported for a Service concerned its IPs. */
+    private final Map<ServiceKey, Boolean> reported = new HashMap<>();
 
-    /** Records a successful write. Returns true once per Service, when it first reaches the limit. */
+    /** Records a successful write. Returns true when a Service first reaches the limit, and first does so for its IPs. */
     public boolean written(StatusChange change, long now) {
         int values = hash(change);
         int replacedIps = change.before().hashCode();
@@ -63,7 +62,12 @@ public final class RepeatedWriteLimiter {
                         now)
                 : new LastWrite(values, replacedIps, 0, 0, now);
         lastWrites.put(change.service(), write);
-        return write.isAtLimit() && reported.add(change.service());
+        if (!write.isAtLimit()) {
+            return false;
+        }
+        Boolean before = reported.get(change.service());
+        boolean movesIps = !change.before().equals(change.write().ingress());
+        return !reported.merge(change.service(), movesIps, Boolean::logicalOr).equals(before);
     }
 
     /** Returns how long this change must wait; empty if it may be written now. */
