@@ -71,7 +71,7 @@ public final class ConversionWebhook {
     }
 
     private static byte[] review(InputStream body) throws IOException, BadRequestException {
-        Review review = ReviewBody.read(body, TYPE, "a ConversionReview");
+        Review review = ReviewBody.read(body, TYPE, "a ConversionReview").review();
         if (review == null || !"ConversionReview".equals(review.kind())) {
             throw invalidField("kind", review == null ? null : review.kind(), "must be ConversionReview");
         }

@@ -1,10 +1,8 @@
 package dev.metallbj.controller.webhook;
 
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -31,20 +29,19 @@ public final class ReviewBody {
     /** The rest of a rejected body is discarded, because a client that is still sending would miss the response. */
     static final int MAX_DRAINED_BYTES = 16 << 20;
 
-    /**
-     * The maximum number of JSON tokens. An address takes about 60 bytes of a 24 MiB heap, and a pool may have 10,000
-     * entries.
-     */
-    static final int TOKENS = 50_000;
-
-    /** The mapper for all reviews, which enforces {@link #TOKENS}. */
-    public static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxTokenCount(TOKENS)
-                            .build())
-                    .build())
+    /** The mapper for all reviews. */
+    public static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+
+    /**
+     * A parsed body.
+     *
+     * @param review null if the body is the JSON value null
+     * @param truncated the specs that were too large to read, by the field of the request, such as {@code oldObject}
+     * @param <R> the type of the review
+     */
+    public record Parsed<R>(@Nullable R review, Map<String, TruncatedSpec> truncated) {}
 
     private ReviewBody() {}
 
@@ -53,14 +50,14 @@ public final class ReviewBody {
      *
      * @param body is read to its end if it is valid
      * @param wanted the expected content, for error messages
-     * @return null if the body is the JSON value null
      * @throws BadRequestException if the body is too large, is not JSON, or has a value of the wrong type
      * @throws IOException if the client has disconnected
      */
-    public static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
+    public static <R> Parsed<R> read(InputStream body, TypeReference<R> type, String wanted)
             throws BadRequestException, IOException {
-        try {
-            return JSON.readValue(new LimitedInputStream(body), type);
+        try (ReviewParser parser = new ReviewParser(JSON.createParser(new LimitedInputStream(body)))) {
+            R review = JSON.readValue(parser, type);
+            return new Parsed<>(review, parser.truncated());
         } catch (TooLargeException e) {
             throw tooLarge();
         } catch (MismatchedInputException e) {
@@ -69,7 +66,7 @@ public final class ReviewBody {
             if (exceedsParserLimits(e)) {
                 throw new BadRequestException(
                         413,
-                        "the body has more than " + TOKENS
+                        "the body has more than " + ReviewParser.MAX_TOKENS
                                 + " values, or is nested too deeply; make the object smaller");
             }
             throw new BadRequestException(

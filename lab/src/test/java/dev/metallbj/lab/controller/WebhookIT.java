@@ -30,6 +30,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +111,34 @@ class WebhookIT {
                 spec: {nodeSelectors: [{matchLabels: {kubernetes.io/hostname: "*"}}]}
                 """);
         assertTrue(star.accepted() && star.warnings().size() == 1, star::toString);
+    }
+
+    /** The pool is stored in another namespace while no webhook is registered, so the controller does not load it. */
+    @Test
+    void rejectsAnOversizedPoolWithoutLockingAStoredOne() throws Exception {
+        String addresses = IntStream.range(0, 51_000)
+                .mapToObj(i -> "'2001:db8::%x/128'".formatted(i))
+                .collect(Collectors.joining(","));
+        Response stored = requests.create(
+                "shop",
+                "IPAddressPool",
+                "metadata: {name: big, finalizers: [example.com/keep]}\nspec: {addresses: [" + addresses + "]}\n");
+        assertTrue(stored.accepted());
+        run();
+
+        Response rejected = pool("big", addresses);
+        assertEquals(422, rejected.code());
+        assertTrue(rejected.body().contains("shorten spec.addresses"), rejected::toString);
+
+        var big = cluster.client()
+                .genericKubernetesResources("metallb.io/v1beta1", "IPAddressPool")
+                .inNamespace("shop")
+                .withName("big");
+        PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+        big.patch(merge, "{\"metadata\": {\"labels\": {\"team\": \"a\"}}}");
+        big.delete();
+        big.patch(merge, "{\"metadata\": {\"finalizers\": null}}");
+        assertNull(big.get());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.TruncatedSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,8 +27,14 @@ record AdmissionRequest<S>(
      *
      * @param name its name, or its {@code generateName} prefix
      * @param deleted whether it is only waiting for finalizers
+     * @param truncated present if {@code spec} is only the beginning of an oversized spec
      */
-    record Item<S>(String name, Map<String, String> labels, boolean deleted, Optional<S> spec) {
+    record Item<S>(
+            String name,
+            Map<String, String> labels,
+            boolean deleted,
+            Optional<S> spec,
+            Optional<TruncatedSpec> truncated) {
         Item {
             labels = Map.copyOf(labels);
         }
@@ -40,6 +47,7 @@ record AdmissionRequest<S>(
     boolean isSpecUnchanged() {
         return operation == Operation.UPDATE
                 && (object.map(Item::deleted).orElse(false)
-                        || object.flatMap(Item::spec).equals(before.flatMap(Item::spec)));
+                        || (object.flatMap(Item::spec).equals(before.flatMap(Item::spec))
+                                && object.flatMap(Item::truncated).equals(before.flatMap(Item::truncated))));
     }
 }

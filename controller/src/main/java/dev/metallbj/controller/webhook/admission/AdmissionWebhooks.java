@@ -5,6 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.webhook.BadRequestException;
 import dev.metallbj.controller.webhook.ReviewBody;
 import dev.metallbj.controller.webhook.ReviewHandler;
+import dev.metallbj.controller.webhook.TruncatedSpec;
 import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.log.LogEvent;
@@ -114,7 +115,8 @@ public final class AdmissionWebhooks {
         // A cluster has one webhook. Another installation's controller reports errors in its objects itself.
         boolean ofAnotherInstallation =
                 !request.namespace().equals(namespace) && stored.hasController(request.namespace());
-        Decision decision = ofAnotherInstallation ? new Decision.Allowed(List.of()) : validator.validate(request);
+        Decision decision =
+                ofAnotherInstallation ? new Decision.Allowed(List.of()) : validate(kind, validator, request);
         if (decision instanceof Decision.Denied(String message)) {
             LOG.atInfo().addKeyValue("event", LogEvent.ADMISSION_REFUSED).log(message);
         } else if (decision instanceof Decision.Allowed(List<String> warnings)) {
@@ -122,6 +124,20 @@ public final class AdmissionWebhooks {
                     .toList());
         }
         return ReviewResponse.of(request.uid(), decision);
+    }
+
+    /** Denies a new or changed spec that is too large to read. An object that is stored with one can still be repaired. */
+    private static <S> Decision validate(ReviewedKind<S> kind, Validator<S> validator, AdmissionRequest<S> request)
+            throws UnavailableException {
+        Optional<TruncatedSpec> truncated = request.object().flatMap(AdmissionRequest.Item::truncated);
+        if (truncated.isEmpty() || request.isSpecUnchanged()) {
+            return validator.validate(request);
+        }
+        return new Decision.Denied(kind.name() + " " + request.namespace() + "/"
+                + request.object().orElseThrow().name()
+                + ": spec has more than " + TruncatedSpec.MAX_TOKENS + " values; shorten "
+                + truncated.get().field()
+                + ". See \"Fixed limits\" in docs/reference/operations.md");
     }
 
     /** The controller's own writes get this warning too, and ignore it. */

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.TruncatedSpec;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.controller.webhook.admission.AdmissionReview.Kind;
@@ -47,7 +49,8 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
      *
      * @throws BadRequestException with a message that names the first invalid field
      */
-    AdmissionRequest<S> check(@Nullable AdmissionReview<S> review) throws BadRequestException {
+    AdmissionRequest<S> check(ReviewBody.Parsed<AdmissionReview<S>> body) throws BadRequestException {
+        AdmissionReview<S> review = body.review();
         if (review == null || !"AdmissionReview".equals(review.kind())) {
             throw invalidField("kind", review == null ? null : review.kind(), "must be AdmissionReview");
         }
@@ -65,8 +68,10 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         String uid = uid(request.uid());
         checkKind(request.kind());
         Operation operation = operation(request.operation());
-        Optional<Item<S>> object = item("request.object", request.object());
-        Optional<Item<S>> before = item("request.oldObject", request.oldObject());
+        Optional<Item<S>> object =
+                item("request.object", request.object(), body.truncated().get("object"));
+        Optional<Item<S>> before =
+                item("request.oldObject", request.oldObject(), body.truncated().get("oldObject"));
         if (operation != Operation.DELETE && object.isEmpty()) {
             throw invalidField("request.object", null, "it must contain the new " + name);
         }
@@ -111,7 +116,8 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         throw invalidField("request.operation", text, "must be CREATE, UPDATE or DELETE");
     }
 
-    private Optional<Item<S>> item(String field, @Nullable ReviewedObject<S> object) throws BadRequestException {
+    private Optional<Item<S>> item(String field, @Nullable ReviewedObject<S> object, @Nullable TruncatedSpec truncated)
+            throws BadRequestException {
         if (object == null) {
             return Optional.empty();
         }
@@ -126,7 +132,8 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 nameOf(metadata),
                 requireNonNullElse(metadata.labels(), Map.of()),
                 metadata.deletionTimestamp() != null,
-                Optional.ofNullable(object.spec())));
+                Optional.ofNullable(object.spec()),
+                Optional.ofNullable(truncated)));
     }
 
     // The API server may call the webhook before it has generated the name.

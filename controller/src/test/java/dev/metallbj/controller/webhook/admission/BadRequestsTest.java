@@ -190,13 +190,7 @@ class BadRequestsTest {
     @Test
     void rejectsABodyWithTooManyValues() {
         Map<String, Object> request = request();
-        request.put(
-                "object",
-                WebhookFixture.object(
-                        "IPAddressPool",
-                        "p",
-                        SYSTEM,
-                        Map.of("addresses", Collections.nCopies(60_000, "192.0.2.1/32"))));
+        request.put("uid", Collections.nCopies(60_000, "192.0.2.1/32"));
         assertFailure(
                 webhook.post(POOLS, WebhookFixture.text(WebhookFixture.review(request))),
                 413,
