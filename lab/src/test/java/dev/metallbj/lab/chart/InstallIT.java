@@ -5,6 +5,7 @@ import static dev.metallbj.lab.chart.ChartCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -87,6 +88,29 @@ class InstallIT {
             assertEquals("192.0.2.10", address());
             assertTrue(controller.leads());
         }
+    }
+
+    @Test
+    void anAccountThatMayNotListPoolsCanInstallOverExistingCrds() {
+        cluster.upgrade(Charts.CHART, WITHOUT_WEBHOOKS);
+        UserObjects.awaitKinds(cluster);
+        cluster.uninstall();
+        cluster.server().manifests().applyText("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: installer}
+                rules:
+                - apiGroups: ["", apps, policy, rbac.authorization.k8s.io, admissionregistration.k8s.io, apiextensions.k8s.io]
+                  resources: ["*"]
+                  verbs: ["*"]
+                """, SYSTEM, Map.of());
+        cluster.kubectl("create", "clusterrolebinding", "installer", "--clusterrole=installer", "--user=installer");
+        assertThrows(
+                RuntimeException.class, () -> cluster.kubectl("get", "ipaddresspools", "-n", SYSTEM, "--as=installer"));
+
+        String notes = cluster.helm().run("install", "metallb", Charts.CHART, "-n", SYSTEM, "--kube-as-user=installer");
+        assertTrue(notes.contains("is installed in namespace " + SYSTEM), notes);
+        assertFalse(notes.contains("Next, create an IP address pool"), notes);
     }
 
     @Test
