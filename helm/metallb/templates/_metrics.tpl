@@ -45,12 +45,25 @@ on ours keeps the port for later upgrades.
 {{- $port -}}
 {{- end -}}
 
-{{/* Takes the root, and applies the inherited port to .Values. A port other than the default wins. */}}
+{{/*
+Takes the root, and applies the inherited port to .Values. A port other than the default wins. Sets .inheritsMetrics for
+the notes if the user's values alone would serve the metrics differently.
+*/}}
 {{- define "metallb.inheritMetrics" -}}
 {{- $prometheus := .Values.prometheus -}}
 {{- with include "metallb.inheritedMetricsPort" . -}}
+{{- $requested := include "metallb.metricsEndpoints" $ -}}
 {{- $_ := set $prometheus "secureMetrics" true -}}
 {{- if eq (int $prometheus.metricsPort) 7472 }}{{ $_ := set $prometheus "metricsPort" (int .) }}{{ end -}}
+{{- $_ := set $ "inheritsMetrics" (ne $requested (include "metallb.metricsEndpoints" $)) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Takes the root, and lists the name and number of each component's metrics port. */}}
+{{- define "metallb.metricsEndpoints" -}}
+{{- range $component := list "controller" "speaker" -}}
+{{- $pod := dict "root" $ "component" $component }}
+{{ include "metallb.metricsPodPort" $pod }}:{{ include "metallb.metricsPort" $pod | int }}
 {{- end -}}
 {{- end -}}
 

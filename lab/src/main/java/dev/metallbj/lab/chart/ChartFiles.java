@@ -94,6 +94,8 @@ public final class ChartFiles {
                 withMetalLbNames + NativeRoles.extracted(converted),
                 "deploy/native/kustomization.yaml",
                 kustomization("deploy/native", "metallb-native.yaml", "roles.yaml") + NativeRoles.patches(),
+                "deploy/native-https/kustomization.yaml",
+                kustomization("deploy/native-https", "../native") + NativeManifests.HTTPS_PATCHES,
                 "deploy/migration/roles.yaml",
                 withMetalLbNames
                         + NativeManifests.from(render(
@@ -109,7 +111,8 @@ public final class ChartFiles {
                 """);
     }
 
-    private String render(List<String> values) {
+    /** Renders the chart as plain manifests, with these arguments for Helm. */
+    String render(List<String> values) {
         List<String> arguments = new ArrayList<>(List.of(
                 "template", "metallb", chart.toString(), "--namespace", NAMESPACE, "--no-hooks", "--include-crds"));
         arguments.addAll(values);

@@ -18,6 +18,23 @@ final class NativeManifests {
     static final List<String> VALUES =
             List.of("--set", "speaker.secretName=memberlist", "--set", "prometheus.scrapeAnnotations=true");
 
+    /** The part of a kustomization that serves the metrics as MetalLB 0.16 does. */
+    static final String HTTPS_PATCHES = """
+            # As in MetalLB 0.16, metrics are served over HTTPS on port 9120, and require a token.
+            patches:
+            - target: {kind: "Deployment|DaemonSet"}
+              patch: |
+                - {op: replace, path: /spec/template/spec/containers/0/args/0, value: --port=9120}
+                - {op: add, path: /spec/template/spec/containers/0/args/2, value: --metrics-secure}
+                - {op: replace, path: /spec/template/spec/containers/0/ports/0, value: {name: metricshttps, containerPort: 9120}}
+                - {op: replace, path: /spec/template/metadata/annotations/prometheus.io~1port, value: "9120"}
+                - {op: add, path: /spec/template/metadata/annotations/prometheus.io~1scheme, value: https}
+            - target: {kind: ClusterRole, name: "metallb-java:.*"}
+              patch: |
+                - {op: add, path: /rules/-, value: {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}}
+                - {op: add, path: /rules/-, value: {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}}
+            """;
+
     private static final String SEPARATOR = "---\n";
     private static final Pattern KIND = Pattern.compile("(?m)^kind: (\\w+)$");
     private static final String LABELS = "(?m)^  labels:\n";

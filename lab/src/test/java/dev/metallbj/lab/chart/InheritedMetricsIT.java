@@ -1,16 +1,21 @@
 package dev.metallbj.lab.chart;
 
 import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
+import static dev.metallbj.lab.chart.MetalLbFixture.requireToken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,10 +59,14 @@ class InheritedMetricsIT {
         upgradeAndTurnOff(4);
     }
 
-    private static void upgradeAndTurnOff(int helm) throws IOException {
+    private static void installMetalLb(int helm) throws IOException {
         String metalLb = MetalLbFixture.chart(directory, "0.16.2", List.of());
         requireToken(Path.of(metalLb, "templates/release.yaml"));
         cluster.helm(helm).run("install", "metallb", metalLb, "-n", SYSTEM);
+    }
+
+    private static void upgradeAndTurnOff(int helm) throws IOException {
+        installMetalLb(helm);
 
         assertMetrics(SECURE, upgrade(helm, "{}"));
         String later = upgrade(helm, "{}");
@@ -66,11 +75,50 @@ class InheritedMetricsIT {
         assertFalse(later.contains(NEXT_STEP), later);
         assertTrue(
                 cluster.kubectl("get", "clusterrole/metallb:speaker", "-o=yaml").contains("tokenreviews"));
-        assertMetrics(
-                "metricshttps:9200 with a token", upgrade(helm, "prometheus: {metricsPort: 9200}", "--dry-run=server"));
+        assertEquals(DocumentedCommands.block("keep token"), suggestedValues(later));
+        String ownPort = upgrade(helm, "prometheus: {metricsPort: 9200}", "--dry-run=server");
+        assertMetrics("metricshttps:9200 with a token", ownPort);
+        assertEquals("prometheus: {secureMetrics: true, metricsPort: 9200}", suggestedValues(ownPort));
 
         assertMetrics(PLAIN, upgrade(helm, "prometheus: {secureMetrics: false}"));
         assertMetrics(PLAIN, upgrade(helm, "{}", "--dry-run=server"));
+    }
+
+    @Test
+    void theGuidesValuesKeepTheTokenInAReinstallation(@TempDir Path clone) throws IOException {
+        installMetalLb(3);
+        DocumentedCommands commands = new DocumentedCommands(cluster, clone);
+        commands.run("save values", 3);
+        commands.run("add image", 3);
+        commands.save("keep token", "values.yaml");
+        assertEquals("", suggestedValues(commands.run("chart", 3)));
+
+        assertEquals("", suggestedValues(commands.run("export values", 3)));
+        assertReinstallationRequiresAToken(commands);
+    }
+
+    @Test
+    @Tag("slow")
+    void theNotesCompleteExportedValuesThatLackTheToken(@TempDir Path clone) throws IOException {
+        installMetalLb(3);
+        DocumentedCommands commands = new DocumentedCommands(cluster, clone);
+        commands.run("chart", 3);
+
+        String missing = suggestedValues(commands.run("export values", 3));
+        Files.writeString(clone.resolve("values.yaml"), missing, StandardOpenOption.APPEND);
+        assertReinstallationRequiresAToken(commands);
+    }
+
+    private static void assertReinstallationRequiresAToken(DocumentedCommands commands) {
+        commands.run("uninstall", 3);
+        commands.run("install", 3);
+        assertMetrics(SECURE, RenderedObjects.of(cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM)));
+    }
+
+    /** Returns the values that the notes ask the user to add, or an empty string. */
+    private static String suggestedValues(String notes) {
+        Matcher values = Pattern.compile("Add them to your values:\n +(.*)").matcher(notes);
+        return values.find() ? values.group(1) : "";
     }
 
     @ParameterizedTest
@@ -90,6 +138,39 @@ class InheritedMetricsIT {
     }
 
     @Test
+    void theGuidesOverlayKeepsTheTokenAndCanBeReverted(@TempDir Path clone) throws IOException {
+        String manifests = MetalLbFixture.manifests(directory);
+        requireToken(Path.of(manifests));
+        cluster.kubectl("apply", "-f", manifests);
+        MetalLbFixture.runControllerOnce(cluster);
+        DocumentedCommands commands = new DocumentedCommands(cluster, clone);
+        Files.createDirectory(clone.resolve("overlay"));
+        commands.save("replace base", "overlay/kustomization.yaml");
+        commands.run("apply new base", 3);
+        commands.run("remove roles", 3);
+
+        for (String workload : List.of("deployment/controller", "daemonset/speaker")) {
+            assertEquals(SECURE, metrics(liveContainer(workload)));
+            String account = "--as=system:serviceaccount:" + SYSTEM + ":" + workload.split("/")[1];
+            for (String review : List.of("tokenreviews", "subjectaccessreviews")) {
+                assertEquals(
+                        "yes",
+                        cluster.kubectl("auth", "can-i", "create", review, "-A", account)
+                                .strip());
+            }
+        }
+
+        cluster.kubectl("apply", "-f", manifests);
+        commands.run("remove our roles", 3);
+        assertEquals("metricshttps:9120", metrics(liveContainer("daemonset/speaker")));
+    }
+
+    private static JsonNode liveContainer(String workload) {
+        return Serialization.unmarshal(cluster.kubectl("get", workload, "-n", SYSTEM, "-o=json"), JsonNode.class)
+                .at("/spec/template/spec/containers/0");
+    }
+
+    @Test
     void theValuesOfTheGuideForArgoCdRequireAToken() {
         assertMetrics(
                 SECURE,
@@ -101,12 +182,6 @@ class InheritedMetricsIT {
         String output = upgrade(3, "{}", "--install", "--dry-run=server");
         assertMetrics(PLAIN, output);
         assertTrue(output.contains(NEXT_STEP), output);
-    }
-
-    /** Gives MetalLB's objects the metrics port of version 0.16. */
-    private static void requireToken(Path file) throws IOException {
-        Files.writeString(
-                file, Files.readString(file).replace("7472", "9120").replace("name: monitoring", "name: metricshttps"));
     }
 
     /** Returns Helm's output, which includes the manifest and the notes. */
@@ -134,12 +209,13 @@ class InheritedMetricsIT {
 
     private static void assertMetrics(String expected, RenderedObjects rendered) {
         for (String workload : List.of("Deployment/metallb-controller", "DaemonSet/metallb-speaker")) {
-            JsonNode container = rendered.container(workload);
-            boolean token = container.path("args").toString().contains("--metrics-secure");
-            assertEquals(
-                    expected,
-                    container.at("/ports/0/name").asText() + ":" + container.at("/ports/0/containerPort")
-                            + (token ? " with a token" : ""));
+            assertEquals(expected, metrics(rendered.container(workload)));
         }
+    }
+
+    private static String metrics(JsonNode container) {
+        boolean token = container.path("args").toString().contains("--metrics-secure");
+        return container.at("/ports/0/name").asText() + ":" + container.at("/ports/0/containerPort")
+                + (token ? " with a token" : "");
     }
 }

@@ -69,6 +69,12 @@ final class MetalLbFixture {
         }
     }
 
+    /** Gives MetalLB's objects in a file the metrics port of version 0.16. */
+    static void requireToken(Path file) throws IOException {
+        Files.writeString(
+                file, Files.readString(file).replace("7472", "9120").replace(": monitoring", ": metricshttps"));
+    }
+
     /**
      * Simulates the start of MetalLB's controller, which creates the gossip key and injects the webhooks' CA bundle.
      */

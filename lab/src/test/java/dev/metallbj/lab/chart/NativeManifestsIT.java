@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code deploy/native} replaces MetalLB's manifests in place, under an overlay that was written for them. */
 @Tag("chart")
@@ -111,8 +113,20 @@ class NativeManifestsIT {
     }
 
     @Test
-    void patchesFindTheRolesByMetalLbsNames() throws IOException {
-        RenderedObjects patched = kustomize(NATIVE, """
+    void theHttpsBaseEqualsTheChartWithTheValuesThatKeepTheToken() throws IOException {
+        String values = Charts.file(directory, DocumentedCommands.block("keep token"));
+        String rendered = new ChartFiles(Helm.withoutCluster(directory))
+                .render(Stream.concat(NativeManifests.VALUES.stream(), Stream.of("-f", values))
+                        .toList());
+        RenderedObjects expected = RenderedObjects.of(NativeRoles.renamed(NativeManifests.from(rendered)));
+        RenderedObjects base = kustomize(ProjectFiles.get("deploy/native-https"), "");
+        expected.objects().forEach((name, object) -> assertEquals(object, base.get(name), name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deploy/native", "deploy/native-https"})
+    void patchesFindTheRolesByMetalLbsNames(String base) throws IOException {
+        RenderedObjects patched = kustomize(ProjectFiles.get(base), """
                 namespace: lb
                 patches:
                 - target: {kind: ClusterRole, name: "metallb-system:speaker"}
