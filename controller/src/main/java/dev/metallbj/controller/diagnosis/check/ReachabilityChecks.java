@@ -72,7 +72,7 @@ final class ReachabilityChecks {
                 ? (isBroadcast ? "" : "some ") + "clients cannot connect to it"
                 : "every router and forwarding node replies for it";
         String text = ip + " is the " + name + " address of the nodes' subnet " + subnet + ", so " + effect;
-        // With avoidBuggyIPs, the Service would get the next address of the subnet, which is usually the router's.
+        // With avoidBuggyIPs, the Service would get the next free address of the subnet, which another host may use.
         String fix = "limit spec.addresses of pool \"" + pool.name() + "\" to a range that no other host uses, without"
                 + " this address and the router's. " + AddressAdvice.REASSIGNMENT;
         return Cause.warning(isBroadcast ? ProblemCode.BROADCAST_ADDRESS : ProblemCode.NETWORK_ADDRESS, pool, text)
