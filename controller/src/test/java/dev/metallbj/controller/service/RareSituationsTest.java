@@ -189,13 +189,13 @@ class RareSituationsTest extends ScenarioFixture {
         assertIps("a=2 c=");
     }
 
-    /** The lost write pauses all writes, so that of the second Service stays in the queue. */
+    /** The lost write pauses the queue. The pause ends before the check for a legacy ConfigMap has a response. */
     @Test
     void aQueuedWriteIsNotSentAfterTheLastValidPoolHasGone() {
         run(TWO_IPS, loseResponse(false), createService("a"), createService("b"));
         assertUnconfirmed("a", "1");
         assertTrue(cluster.loop().writes().isQueued(key("b")));
-        run(OVERLAPPING_POOL, SETTLE);
+        run(hold(Delay.RECONCILER), OVERLAPPING_POOL, pass(40), SETTLE);
         assertIps("a= b=");
         run(deletePool("dns"), SETTLE);
         assertIps("a=1 b=2");
