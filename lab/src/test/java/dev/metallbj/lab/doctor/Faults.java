@@ -170,6 +170,13 @@ final class Faults {
                                     c.node("node-c").setUnschedulable(false);
                                     c.restoreConfiguration();
                                 }),
+                        warning("selector-without-namespace", "ip-not-reassignable")
+                                .cause(c -> restrictMainPool(c, ""))
+                                .impact(DEGRADED)
+                                .mentions("\"main\"", "namespace \"default\"")
+                                .suggests("spec.serviceAllocation.namespaces")
+                                .fix(c -> restrictMainPool(c, "default"))
+                                .cleanup(FaultCluster::restoreConfiguration),
                         error("excluded-interface", "no-interface")
                                 .cause(c -> {
                                     c.lab.nodes()
@@ -272,6 +279,14 @@ final class Faults {
                                 .cleanup(c -> c.setIpv6Forwarding(false)))
                 .map(List::of)
                 .toList();
+    }
+
+    private static void restrictMainPool(FaultCluster cluster, String namespace) {
+        cluster.manifests.apply(
+                "IPAddressPool",
+                "main",
+                MAIN_ADDRESSES + ", serviceAllocation: {namespaceSelectors: [{matchLabels: {team: a}}], namespaces: ["
+                        + namespace + "]}");
     }
 
     static Fault taintedNode() {

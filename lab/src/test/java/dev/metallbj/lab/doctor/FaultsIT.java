@@ -66,6 +66,8 @@ class FaultsIT {
                 "excluded-nodes",
                 "wrong-interface-in-subnet",
                 "exhausted-pool",
+                "selector-without-namespace",
+                "skipped-ips",
                 "no-endpoints",
                 "dead-node",
                 "not-ready-node-with-speaker",
@@ -106,6 +108,7 @@ class FaultsIT {
                         runner.test("wrong-interface-in-subnet", FaultsIT::patchWrongInterface),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
                         runner.test("node-address-as-ip", FaultsIT::serveOnNodeAddress),
+                        runner.test("skipped-ips", FaultsIT::countSkippedIps),
                         runner.test("stuck-deletion", FaultsIT::deleteWithFinalizer),
                         runner.test("cilium-ingress", FaultsIT::serveLikeCiliumIngress),
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
@@ -376,6 +379,29 @@ class FaultsIT {
         } finally {
             cluster.node("node-b").unlabel(NodeView.EXCLUDE_LABEL);
             cluster.deleteService("own");
+            cluster.restoreConfiguration();
+        }
+    }
+
+    /** Of the three added IPs, one is a node's, and the lab's API server has another in its certificate. */
+    private static void countSkippedIps(FaultCluster cluster, StatusViews views) {
+        String addresses = Stream.of(
+                        FaultCluster.BYSTANDER_IP,
+                        cluster.node("node-b").addresses().v4(),
+                        "198.18.0.1",
+                        "198.18.0.2")
+                .map(ip -> ip + "/32")
+                .toList()
+                .toString();
+        try {
+            cluster.manifests.apply("IPAddressPool", "lan", "addresses: " + addresses + ", autoAssign: false");
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> {
+                assertEquals(
+                        "{\"used\":1,\"free\":1}",
+                        views.json("pools?", 0).at("/items/0/ipv4").toString());
+                views.assertText("who?address=198.18.0.1", 1, "skipped in pool", "certificate");
+            });
+        } finally {
             cluster.restoreConfiguration();
         }
     }
