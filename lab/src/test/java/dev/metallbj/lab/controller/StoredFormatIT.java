@@ -25,7 +25,7 @@ class StoredFormatIT {
             cluster.createNamespace(SHOP);
             for (String node : List.of("node-a", "node-b")) {
                 SpeakerNodes.createNode(cluster, node);
-                SpeakerNodes.createSpeakerPod(cluster, node, "0.8.9");
+                SpeakerNodes.createSpeakerPod(cluster, node, "0.9.0");
             }
             SpeakerNodes.advertiseAll(cluster);
             cluster.applyPool("green", "192.0.2.10-192.0.2.30");
@@ -39,6 +39,10 @@ class StoredFormatIT {
             cluster.runController("--ml-secret-name=memberlist");
 
             cluster.awaitIps(SHOP, "format-2-pending", "192.0.2.23");
+            cluster.awaitIps(SHOP, "format-11", "192.0.2.10");
+            assertEquals(
+                    "Assigned IP [\"192.0.2.10\"] from the pool \"green\"",
+                    cluster.conditionMessage(SHOP, "format-11", "metallb.io/Assigned"));
             Map.of(
                             "format-2",
                             "192.0.2.22,192.0.2.12",

@@ -151,3 +151,19 @@ status:
   - {type: metallb.io/Home, status: 'True', lastTransitionTime: '2027-01-08T22:01:39Z', reason: Selected, message: node-a@5}
   - {type: metallb.io/AddressHistory, status: 'True', lastTransitionTime: '2027-01-08T22:01:39Z', reason: Recorded,
     message: 192.0.2.18}
+---
+# Format 11 (e288d439) adds the reason of a Service that waits after a controller crash.
+apiVersion: v1
+kind: Service
+metadata: {name: format-11, namespace: shop}
+spec:
+  ports:
+  - {port: 80}
+  type: LoadBalancer
+  allocateLoadBalancerNodePorts: false
+status:
+  loadBalancer: {}
+  conditions:
+  - {type: metallb.io/Assigned, status: 'False', lastTransitionTime: '2027-01-09T15:47:04Z', reason: LeaderChange,
+    message: 'the previous controller did not release its Lease, and may still be assigning an IP. The service gets
+      its IP once that is ruled out, within 35 s'}

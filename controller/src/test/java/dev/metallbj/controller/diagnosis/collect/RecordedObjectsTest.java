@@ -121,6 +121,14 @@ class RecordedObjectsTest {
                 moves("b59c54a6"));
     }
 
+    @Test
+    void formatElevenHasTheDefaultGateways() {
+        NodeReport report = report("e288d439");
+
+        assertEquals(Set.of(IpAddress.parse("198.51.100.254"), IpAddress.parse("2001:db8:51::fe")), report.gateways());
+        assertEquals(List.of(), report.problems());
+    }
+
     private static NodeReport report(String commit) {
         return NodeReport.of(read(commit, "ConfigurationState", ConfigurationState.class)
                 .getFirst()

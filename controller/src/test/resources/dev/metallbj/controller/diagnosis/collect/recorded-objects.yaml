@@ -170,3 +170,27 @@ b59c54a6:
   eventTime: null
   reportingComponent: metallb-speaker
   reportingInstance: node-b
+e288d439:
+- apiVersion: metallb.io/v1beta1
+  kind: ConfigurationState
+  metadata:
+    labels: {metallb.io/component-type: speaker, metallb.io/node-name: node-a}
+    name: speaker-node-a
+    namespace: metallb-system
+    ownerReferences:
+    - {apiVersion: v1, kind: Node, name: node-a}
+  status:
+    conditions:
+    - {lastTransitionTime: '2027-01-09T15:47:02Z', message: '', reason: Reconciled, status: 'True', type: configReconcilerValid}
+    - {lastTransitionTime: '2027-01-09T15:47:02Z', message: 0.9.0, reason: Reported, status: 'True', type: speakerVersion}
+    - {lastTransitionTime: '2027-01-09T15:47:02Z', message: 'eth0 02:00:c6:33:64:0b up', reason: Reported, status: 'True',
+      type: nodeLinks}
+    - {lastTransitionTime: '2027-01-09T15:47:02Z', message: 'eth0 198.51.100.0/24 2001:db8:51::/64', reason: Reported,
+      status: 'True', type: nodeSubnets}
+    - {lastTransitionTime: '2027-01-09T15:47:04Z', message: '198.51.100.254, 2001:db8:51::fe', reason: Reported,
+      status: 'True', type: defaultGateways}
+    - {lastTransitionTime: '2027-01-09T15:47:02Z', message: 'ruleSet=7 ignoreExcludeLB=false gossipPort=7946 starting=false
+        complete=true standInFor= failoverMillis=300
+
+        eth0 families=IPV4,IPV6 networks=IPV4/24/c6336400,IPV6/64/b1a5822a', reason: Reported, status: 'True', type: electionSettings}
+    result: Valid
