@@ -50,6 +50,12 @@ final class ControllerCluster implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /**
+     * Replaces the controller's grace period, from which it derives its other waits for pools. It is shorter than
+     * {@link #TIMEOUT}, so an await method outlasts them all.
+     */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+
     /** Short leader election timings, so that tests need not wait long. */
     static final String[] SHORT_LEASE = {
         "--lease-duration=3s", "--lease-renew-deadline=2s", "--lease-retry-period=500ms"
@@ -62,7 +68,8 @@ final class ControllerCluster implements AutoCloseable {
     private final LocalApiServer server;
     private final Runnable releaseServer;
     private Optional<Controller> controller = Optional.empty();
-    private ControllerTimers timers = ControllerTimers.DEFAULT;
+    private ControllerTimers timers = new ControllerTimers(
+            GRACE_PERIOD, ControllerTimers.DEFAULT.homeCorrectionDelay(), ControllerTimers.DEFAULT.statusPageLinger());
 
     private ControllerCluster(LocalApiServer server, Runnable releaseServer) {
         this.server = server;
@@ -94,6 +101,11 @@ final class ControllerCluster implements AutoCloseable {
     /** Sets all long delays to this value for controllers that start after this call. */
     void shortenTimers(Duration delay) {
         timers = new ControllerTimers(delay, delay, delay);
+    }
+
+    /** Gives the controllers that start after this call the delays that users get. */
+    void useProductionTimers() {
+        timers = ControllerTimers.DEFAULT;
     }
 
     /** Starts a controller without waiting for it. Webhooks are disabled unless the flags enable them. */

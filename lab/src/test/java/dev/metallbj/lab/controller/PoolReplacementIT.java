@@ -58,6 +58,7 @@ class PoolReplacementIT {
 
     @BeforeAll
     void start() {
+        cluster.useProductionTimers();
         cluster.runControllerWithWebhookAndValues();
     }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -189,7 +188,6 @@ class ServiceOwnersIT {
 
             // This Service has had the annotations since before the policy, so the controller must remove them.
             cluster.applyPool("first", "198.51.100.11-198.51.100.50");
-            Await.pause(ServicePlanner.RANGE_GRACE_PERIOD);
             await("another IP", () -> !cluster.ips(shop, "web").contains("198.51.100.10"));
             assertEquals(1, cluster.ips(shop, "web").size());
             assertEquals(POOL_ONLY, cluster.annotations(shop, "web"));

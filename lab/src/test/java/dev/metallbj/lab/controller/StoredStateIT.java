@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.lab.apiserver.ServiceConditions;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -102,7 +101,6 @@ class StoredStateIT {
                 () -> cluster.events(shop, "web").toString());
 
         cluster.applyPool("lan", "198.51.100.100-198.51.100.150");
-        Await.pause(ServicePlanner.RANGE_GRACE_PERIOD);
         cluster.awaitIps(shop, "web", "198.51.100.100");
     }
 
