@@ -43,7 +43,11 @@ cluster: linux-root cluster-parts $(if $(IS_NATIVE),native,image) ## Install the
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
-.PHONY: lint check test test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz histories simulation soak bench bench-quick lint-workflows
+.PHONY: check-format lint check test test-simulations test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz histories rollouts simulation soak bench bench-quick lint-workflows
+
+# The profile makes `make lint` skip the files that are checked here.
+check-format: toolchain ## Check the format of the Java sources. make fmt corrects it.
+	@$(MVN) -q -Plint spotless:check
 
 lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at the same time as the tests.
 	@$(MVN) -Plint test-compile
@@ -54,10 +58,13 @@ check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 test: test-tools apiserver helm $(IF_NATIVE) ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
-test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
+# The profile has its own output directory. At a low priority, a test JVM can take minutes to exit.
+test-simulations: toolchain ## Run the simulations tagged long, with the classes of make lint. Can run at the same time as the other tests.
+	@$(MVN) -Plint test -Dunit.groups=long -Dsurefire.exitTimeout=1200
+
+test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the integration tests that make test omits. SLOW=1 adds those tagged slow.
 	@$(PACKAGES) --optional network gossip monitoring browser routers proxy manual lint
-	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
-		-Dunit.groups=long
+	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.excludesFile='$(QUICK_TESTS)' -DskipUnitTests
 
 test-native: export NATIVE = 1
 test-native: cluster-parts routers image native ## Run the tests in lab/native-tests.txt against the native image. NATIVE=1 makes the other test targets use it.
@@ -65,7 +72,7 @@ test-native: cluster-parts routers image native ## Run the tests in lab/native-t
 	@$(VERIFY) -Pintegration,e2e -DskipUnitTests -Dfailsafe.includesFile='$(CURDIR)/lab/native-tests.txt'
 
 test-all: ## Run the linters and all tests except those tagged release or soak. Omits the cluster tests without root.
-	@$(MAKE) SLOW=1 lint test test-remaining $(if $(IS_ROOT),e2e test-native)
+	@$(MAKE) SLOW=1 lint test test-simulations test-remaining $(if $(IS_ROOT),e2e test-native)
 	@$(if $(IS_ROOT),,echo "Skipped make e2e and make test-native: the tests with real kubelets need root.")
 
 coverage: toolchain ## Run the unit tests and write a coverage report to lab/target/site/jacoco-aggregate.
@@ -99,6 +106,10 @@ fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
 histories: toolchain ## Check IP allocation in 20,000 random histories with new seeds. HISTORIES=n sets the number; SEED=n sets the first seed.
 	@$(MVN) -q -pl controller -am test -Dtest=AllocationHistoryTest,ReplayedHistoryTest -Dtest.jit.level=4 \
 		-Dhistories=$(or $(HISTORIES),20000) -Dhistories.seed=$(or $(SEED),$$(date +%s))
+
+rollouts: cluster-parts image $(if $(IS_NATIVE),native) ## Restart the speakers 30 times with a 100m CPU limit, and count moves and lost requests. ROLLOUTS=n sets the number.
+	@$(VERIFY) -Pe2e -DskipUnitTests -Dcluster.rollouts=$(or $(ROLLOUTS),30) \
+		'-Dit.test=ClusterE2eIT#threeNodesBecomeReady*+announcesTheFirstIp*+aRolloutWithResourceLimits*'
 
 simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 checks the layer 2 property, or random histories for MINUTES=n; SEED=n or PLAN='...' replays a history.
 ifeq ($(ONLY),layer2)

@@ -19,6 +19,11 @@ jobs:
     with:
       command: make histories
 
+  rollouts:
+    uses: ./.github/workflows/test.yml
+    with:
+      command: make rollouts
+
   simulation:
     uses: ./.github/workflows/test.yml
     with:

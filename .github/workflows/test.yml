@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       command:
-        description: The command to run instead of .ci/run
+        description: The command to run instead of the tiers of .ci/run
         type: string
         required: true
       graalvm:
@@ -24,6 +24,12 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ inputs.command || matrix.tiers }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these are the tiers of .ci/run. A command needs only one job.
+        tiers: ${{ fromJSON(inputs.command && '[""]' || '["check-format lint test-simulations", "test", "test-remaining", "e2e"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.command && 240 || 90 }}
     container:
@@ -60,8 +66,19 @@ jobs:
           path: |
             /root/.m2/repository
             ~/.cache/metallb-java
-          key: ${{ runner.arch }}-${{ hashFiles('**/pom.xml', 'lab/**/go.sum', 'lab/**/*.sh') }}
-          restore-keys: ${{ runner.arch }}-
+          # Each job downloads other tools.
+          key: ${{ runner.arch }}-${{ inputs.command || matrix.tiers }}-${{ hashFiles('**/pom.xml', 'lab/**/go.sum', 'lab/**/*.sh', 'lab/previous/releases.txt') }}
+          restore-keys: ${{ runner.arch }}-${{ inputs.command || matrix.tiers }}-
       - run: $COMMAND
         env:
-          COMMAND: ${{ inputs.command || '.ci/run' }}
+          COMMAND: ${{ inputs.command || format('.ci/run {0}', matrix.tiers) }}
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs ${{ inputs.command || matrix.tiers }}
+          path: |
+            target/ci/
+            target/test-times.txt
+            */target/**/*-reports/
+          if-no-files-found: ignore
+          retention-days: 14

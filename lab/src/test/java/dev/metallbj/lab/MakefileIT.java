@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +53,23 @@ class MakefileIT {
                         "includesFile lab/native-tests.txt"),
                 selections,
                 steps);
+    }
+
+    @Test
+    void theWorkflowRunsEveryTierOfTheCiScript() throws IOException {
+        List<String> tiers = words("^(?:run_in_foreground|start_in_background) (.*)", ".ci/run");
+        assertTrue(tiers.contains("test"), tiers::toString);
+        assertEquals(tiers, words("\"([a-z2 -]+)\"(?=.*\\]'\\))", ".github/workflows/test.yml"));
+    }
+
+    /** Returns the words in the first group of each match, sorted. */
+    private static List<String> words(String pattern, String file) throws IOException {
+        return Pattern.compile(pattern, Pattern.MULTILINE)
+                .matcher(Files.readString(ProjectFiles.get(file)))
+                .results()
+                .flatMap(match -> Stream.of(match.group(1).split(" ")))
+                .sorted()
+                .toList();
     }
 
     @Test

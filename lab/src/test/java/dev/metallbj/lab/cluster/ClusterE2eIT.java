@@ -1,5 +1,6 @@
 package dev.metallbj.lab.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -61,6 +63,9 @@ class ClusterE2eIT {
 
     /** The replicas in {@code lab/cluster/my-app.yaml}. */
     private static final int APPLICATION_REPLICAS = 2;
+
+    /** How often the speakers are rolled out with resource limits. {@code make rollouts} raises it. */
+    private static final int ROLLOUTS = Integer.getInteger("cluster.rollouts", 1);
 
     private Optional<LocalCluster> started = Optional.empty();
     private Optional<Installation> installed = Optional.empty();
@@ -125,26 +130,49 @@ class ClusterE2eIT {
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
     }
 
+    /** Checks the rollouts only after the last one, so that a series counts every move. */
     @Test
     @Order(2)
     void aRolloutWithResourceLimitsDeclaresNoSpeakerDeadAndLosesNoRequest() {
+        List<LimitedRollout> rollouts =
+                Stream.generate(this::rollOutWithLimits).limit(ROLLOUTS).toList();
+        System.out.printf(
+                "%d rollouts, 100m and 100Mi: %d moves in %d rollouts, %d lost requests%n",
+                rollouts.size(),
+                rollouts.stream().mapToInt(rollout -> rollout.seen().moves()).sum(),
+                rollouts.stream().filter(rollout -> rollout.seen().moves() > 0).count(),
+                rollouts.stream()
+                        .mapToLong(rollout -> rollout.seen().http().lost())
+                        .sum());
+        assertAll(rollouts.stream().map(rollout -> () -> assertUndisturbed(rollout)));
+    }
+
+    /** What the client saw during a rollout, what the speakers logged, and how many Pods they ran in. */
+    private record LimitedRollout(DisruptionReport seen, List<LogLine> lines, int pods) {}
+
+    private LimitedRollout rollOutWithLimits() {
         try (SpeakerLogs logs = new SpeakerLogs(cluster().kubernetes())) {
             DisruptionReport seen = disturbances().restartSpeakers();
             System.out.println("rollout restart, 100m and 100Mi, " + seen.took().toSeconds() + " s: " + seen);
-            assertTrue(seen.lostNothing(), seen.toString());
-            List<LogLine> lines = logs.lines();
-            assertEquals(
-                    0,
-                    seen.moves(),
-                    () -> seen + "\n" + lines.stream().map(LogLine::text).collect(Collectors.joining("\n")));
-            List<String> complaints = lines.stream()
-                    .filter(line ->
-                            line.field("state").equals("dead") || !line.level().equals("info"))
-                    .map(LogLine::text)
-                    .toList();
-            assertEquals(List.of(), complaints);
-            assertEquals(2 * cluster().nodes().size(), logs.pods().size(), "the old and the new Pods");
+            return new LimitedRollout(seen, logs.lines(), logs.pods().size());
         }
+    }
+
+    private void assertUndisturbed(LimitedRollout rollout) {
+        Supplier<String> evidence = () -> rollout.seen() + "\n" + join(rollout.lines());
+        assertTrue(rollout.seen().lostNothing(), evidence);
+        assertEquals(0, rollout.seen().moves(), evidence);
+        List<String> complaints = rollout.lines().stream()
+                .filter(line ->
+                        line.field("state").equals("dead") || !line.level().equals("info"))
+                .map(LogLine::text)
+                .toList();
+        assertEquals(List.of(), complaints);
+        assertEquals(2 * cluster().nodes().size(), rollout.pods(), "the old and the new Pods");
+    }
+
+    private static String join(List<LogLine> lines) {
+        return lines.stream().map(LogLine::text).collect(Collectors.joining("\n"));
     }
 
     /**
@@ -231,8 +259,7 @@ class ClusterE2eIT {
     /** Adds the logs to a failure, because a rollout deletes the Pods that could explain it. */
     private DisruptionReport withSpeakerLogs(Supplier<DisruptionReport> rollout) {
         try (SpeakerLogs logs = new SpeakerLogs(cluster().kubernetes())) {
-            return assertDoesNotThrow(
-                    rollout::get, () -> logs.lines().stream().map(LogLine::text).collect(Collectors.joining("\n")));
+            return assertDoesNotThrow(rollout::get, () -> join(logs.lines()));
         }
     }
 
