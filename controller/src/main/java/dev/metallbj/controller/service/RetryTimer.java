@@ -13,6 +13,9 @@ final class RetryTimer {
     /** The pause after a pass, as a multiple of its duration. */
     private static final int PAUSE_FACTOR = 4;
 
+    /** A pass can also be long because the process was stalled. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
+
     private final Scheduler thread;
     private final Runnable pass;
     private OptionalLong next = OptionalLong.empty();
@@ -55,6 +58,6 @@ final class RetryTimer {
         next = OptionalLong.empty();
         pass.run();
         long end = thread.nanoTime();
-        pauseEnd = end + (end - start) * PAUSE_FACTOR;
+        pauseEnd = end + Math.min((end - start) * PAUSE_FACTOR, MAX_PAUSE.toNanos());
     }
 }

@@ -48,16 +48,25 @@ final class IpRequests {
         }
     }
 
-    /** Returns whether this Service keeps the IP from another one that requests it, and that the pools allow to have it. */
+    /** Returns whether this Service keeps the IP from another one that could have it once those that ask to leave have left. */
     boolean isBlockedBy(ServiceKey holder, IpAddress ip) {
         return byIp.getOrDefault(ip, Map.of()).values().stream()
+                .filter(request -> holders(request, ip).contains(holder))
+                .filter(request -> request.ips().stream()
+                        .allMatch(each -> holders(request, each).stream().allMatch(other -> asksToLeave(other, each))))
                 .anyMatch(request -> allocator
-                                .allowedPoolOf(request.service(), request.ips())
-                                .filter(pool -> request.pool().isEmpty()
-                                        || request.pool().equals(pool))
-                                .isPresent()
-                        && allocator
-                                .conflictingServices(request.service(), List.of(ip))
-                                .contains(holder));
+                        .allowedPoolOf(request.service(), request.ips())
+                        .filter(pool ->
+                                request.pool().isEmpty() || request.pool().equals(pool))
+                        .isPresent());
+    }
+
+    private List<ServiceKey> holders(Request request, IpAddress ip) {
+        return allocator.conflictingServices(request.service(), List.of(ip));
+    }
+
+    private boolean asksToLeave(ServiceKey service, IpAddress ip) {
+        Request request = byService.get(service);
+        return request != null && !request.ips().contains(ip);
     }
 }

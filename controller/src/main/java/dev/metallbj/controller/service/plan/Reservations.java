@@ -20,7 +20,7 @@ final class Reservations {
     private Reservations() {}
 
     /**
-     * Reserves the IPs that the Services had last, those that they request, and those that they had earlier, in this order.
+     * Reserves the IPs that the Services had last, and then those that they request.
      *
      * @param services in the order in which they are served
      */
@@ -42,7 +42,6 @@ final class Reservations {
                 reserve(service, requested, allocator);
             }
         }
-        heldFirst.forEach(service -> reserve(service, AddressHistory.of(service, allocator), allocator));
     }
 
     /**

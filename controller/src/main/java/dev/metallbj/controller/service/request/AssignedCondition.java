@@ -31,11 +31,6 @@ public record AssignedCondition(boolean assigned, String reason, String message)
         return new AssignedCondition(true, ASSIGNED, message);
     }
 
-    /** Returns the condition of a Service that has the IPs that it requires, but waits for something. */
-    public static AssignedCondition partial(PendingReason reason, String message) {
-        return new AssignedCondition(true, reason.condition(), message);
-    }
-
     /** Returns the condition of a Service that has no IP, or whose request is not met. */
     public static AssignedCondition pending(PendingReason reason, String message) {
         return new AssignedCondition(false, reason.condition(), message);
