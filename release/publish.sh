@@ -128,6 +128,7 @@ write_manifest() { # write_manifest BASE FILE
 }
 write_manifest deploy install.yaml
 write_manifest deploy/native metallb-native.yaml
+write_manifest deploy/native-https metallb-native-https.yaml
 "$kubectl" kustomize deploy/migration >"$files/metallb-migration.yaml" # only roles and bindings, so no image
 plugin/krew.sh "$files" "$version"
 (cd "$files" && sha256sum -- * >"$work/sums" && mv "$work/sums" SHA256SUMS)

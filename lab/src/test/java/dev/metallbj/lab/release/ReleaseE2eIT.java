@@ -150,6 +150,7 @@ class ReleaseE2eIT {
         Map<String, String> expectedLines = Map.of(
                 "install.yaml", image,
                 "metallb-native.yaml", image,
+                "metallb-native-https.yaml", "--metrics-secure",
                 "metallb-migration.yaml", "name: metallb:controller-migration");
         for (Map.Entry<String, String> expected : expectedLines.entrySet()) {
             String name = expected.getKey();
