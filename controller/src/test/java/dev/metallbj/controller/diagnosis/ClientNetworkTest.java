@@ -188,7 +188,8 @@ class ClientNetworkTest {
         assertFalse(cluster.run("/doctor").text().contains("VLAN"));
 
         cluster.report("a").subnets.put("eth1", Set.of());
-        cluster.run("/doctor").assertHas(1, "Either the interface's VLAN passes nothing", "Check the VLAN first");
+        cluster.run("/doctor")
+                .assertHas(1, "Either the interface's VLAN passes nothing", "check the VLAN before the filter");
 
         cluster.reportProblem("b", false, "InterfaceSilent", "eth1", "no other host has replied");
         assertEquals(List.of("warning interface-unreachable/eth1/silent"), cluster.problems());

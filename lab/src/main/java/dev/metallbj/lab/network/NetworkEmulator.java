@@ -44,6 +44,12 @@ public final class NetworkEmulator {
                                 + own.mac().replace(":", "") + " drop"));
     }
 
+    /** Like {@link #enablePortSecurity}, but also drops ARP from the pool's IPs, as OpenStack does by default. */
+    public void enablePortSecurityWithoutPool(Host node) {
+        enablePortSecurity(node);
+        segment.partitions().addIngress(List.of(from(node) + "arp saddr ip " + POOL_V4 + " drop"));
+    }
+
     /**
      * Does not flood announcements and probes for Service IPs between the nodes, like EVPN with ARP and NDP suppression.
      * Unicast frames pass, and clients receive everything.

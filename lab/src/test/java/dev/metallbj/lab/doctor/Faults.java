@@ -334,7 +334,8 @@ final class Faults {
                             c.lab.segment().enableArpInspection();
                             c.restartSpeaker("node-b", Map.of()); // Otherwise, a speaker checks every ten minutes.
                         })
-                        .mentions("node-b", "eth0")
+                        .mentions("node-b", "eth0", "can also block the Service IPs")
+                        .suggests("First run kubectl metallb test")
                         .perNode()
                         .takes("node-b")
                         .fix(c -> {

@@ -195,8 +195,8 @@ final class ReportChecks {
                 problem.subject(),
                 "no other node has received a test frame. Either the interface's VLAN passes nothing, so that its IPs are unreachable, or "
                         + problem.text(),
-                "Check the VLAN first: run kubectl metallb test for a Service on a client in that VLAN. If the IPs reply, only the switch's filter is at fault. "
-                        + problem.remedy());
+                Phrases.terminate(problem.remedy())
+                        + " Use a client in that VLAN, and if the test fails, check the VLAN before the filter");
     }
 
     private boolean isOutage(String service, String node) {

@@ -28,6 +28,13 @@ final class AnnouncerProblemTracker {
 
     static final String CONFLICT_FIX = "To end the conflict, " + AddressAdvice.usedBy("that host");
 
+    /** Turning off stand-ins also turns off the check, so it comes last. */
+    private static final String BLOCKED_FIX =
+            "First run kubectl metallb test on a client, for a Service that the node announces. If that fails, allow"
+                    + " the pools' IPs on every node's port (allowed address pairs on OpenStack). Once it passes, also"
+                    + " allow forged source addresses (port security, ARP inspection), or set the chart value"
+                    + " speaker.standIn=0 (--stand-in=0s), which turns off stand-ins and this check on all interfaces";
+
     private record Key(String kind, String subject) {}
 
     private final Map<Key, Problem> present = new LinkedHashMap<>();
@@ -65,9 +72,8 @@ final class AnnouncerProblemTracker {
                         BLOCKED,
                         interfaceName,
                         "the switch drops frames sent on behalf of another node, so a node's IPs move"
-                                + " while its speaker restarts",
-                        "Allow forged source addresses (port security, ARP inspection) on the nodes'"
-                                + " switch ports, or set the chart value speaker.standIn=0 (--stand-in=0s), which turns off stand-ins on all interfaces");
+                                + " while its speaker restarts. The port's filter can also block the Service IPs",
+                        BLOCKED_FIX);
             case Notice.PathChanged path when path.silentHosts().isEmpty() -> end(UNREACHABLE, path.interfaceName());
             case Notice.PathChanged path ->
                 begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
