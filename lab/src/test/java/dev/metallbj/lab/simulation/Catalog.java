@@ -48,7 +48,12 @@ final class Catalog {
             "nodes=3 local=3 SECOND_NIC SECOND_PORT_ROUTES IDLE; 15..85 CABLE n1 eth0",
             "nodes=2 local=2 SECOND_NIC SECOND_PORT_ROUTES; 15..27 DEAD_PORT n1 eth0",
             "nodes=5 TWO_NETWORKS NAMED_INTERFACE SLOW_FAILOVER; 15..15.5 SWITCH_OFF eth1",
-            "nodes=3 TWO_NETWORKS SLOW_FAILOVER; 15..45 SWITCH_OFF eth1");
+            "nodes=3 TWO_NETWORKS SLOW_FAILOVER; 15..45 SWITCH_OFF eth1",
+            "nodes=3 services=12; 15..73 CABLE n2 eth0",
+            "nodes=3 services=12 local=12; 15..73 CABLE n2 eth0; 30..110 ENDPOINTS n2",
+            "nodes=3 services=12 IDLE; 15..55 CABLE n2 eth0; 45..110 CORDON n3",
+            "nodes=3 services=12 local=6; 15..73 ISOLATE n2; 30..110 ENDPOINTS n2",
+            "nodes=3 services=12; 15..110 API_BLOCKED n2");
 
     private static final List<Plan> SINGLE_LAYOUTS = plans(
             "nodes=2 local=2 SHARED_IP",

@@ -8,8 +8,10 @@ import dev.metallbj.lab.simulation.check.Invariant;
 import dev.metallbj.lab.simulation.check.IpRecord;
 import dev.metallbj.lab.simulation.check.Limits;
 import dev.metallbj.lab.simulation.check.Violation;
+import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -113,6 +115,22 @@ class CheckerTest {
                                 10 * Scheduler.MILLISECOND,
                                 () -> history.cluster().api().overwriteReadyNodes(Set.of("n1", "n2", "n3"))));
         assertEquals(List.of(Invariant.AVAILABLE), outcome.invariants());
+    }
+
+    /** The watch on the Nodes resumes first, so n2 has a newer object than the holders, and old home nodes or Pods. */
+    @ParameterizedTest
+    @ValueSource(strings = {"; 15..73 CABLE n2 eth0", " local=12; 15..73 CABLE n2 eth0; 30..110 ENDPOINTS n2"})
+    void aReturningSpeakerThatTrustsItsOutdatedViewFails(String plan) {
+        Outcome outcome = History.run(Plan.parse("nodes=3 services=12" + plan), Limits.DEFAULT, history -> {
+            Node returning = history.cluster().node(2);
+            returning.ignoreReportedRevisions();
+            List<Runnable> watches = List.of(
+                    returning.closeWatch(WatchedKind.SERVICES), returning.closeWatch(WatchedKind.ENDPOINT_SLICES));
+            history.runUntil(85);
+            watches.forEach(Runnable::run);
+        });
+
+        assertTrue(outcome.violations().toString().contains("with an outdated view"), outcome::toString);
     }
 
     @Test

@@ -211,7 +211,11 @@ enum Scenario {
             Limits.DEFAULT,
             noMovesUntil(60)),
     WATCH_RECONNECTS_WHILE_GOSSIP_IS_BLOCKED(
-            "nodes=3 FEW_PODS; 15..45 GOSSIP_BLOCKED n1; 25..29 API_BLOCKED n1", Limits.DEFAULT, noMovesUntil(60)),
+            "nodes=3 FEW_PODS; 15..45 GOSSIP_BLOCKED n1; 25..29 API_BLOCKED n1", Limits.DEFAULT, history -> {
+                // With a backoff, the watch could lag for 5 s, which counts as a split.
+                history.cluster().node(1).skipWatchBackoff();
+                noMovesUntil(60).accept(history);
+            }),
     API_OUTAGE_WHILE_GOSSIP_IS_BLOCKED(
             "nodes=3; 15..55 GOSSIP_BLOCKED n1; 18..24 NOT_READY n2; 25..45 API_DOWN",
             Limits.DEFAULT,

@@ -13,6 +13,7 @@ import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.kubernetes.informer.WatchProgress;
 import dev.metallbj.runtime.kubernetes.model.Container;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;
@@ -25,6 +26,7 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -68,7 +71,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private final SpeakerPodTable speakerPods;
     private final Optional<ObjectCache<Pod>> speakerPodCache;
     private final ObjectCache<Service> services;
-    private final RevisionTracker revisions = new RevisionTracker();
+    private final Map<WatchedKind, ObjectCache<?>> watches;
     private final SpeakerRestartTracker restarts = new SpeakerRestartTracker(System::nanoTime);
     private final NativeSpeakerTracker nativeSpeakers;
     private final NodeLeaseReader leases;
@@ -116,23 +119,25 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
             configListener.accept(parsed);
             listener.ifPresent(ClusterListener::clusterChanged);
         });
-        informers.add(Selection.everywhere(Node.class), counted(metrics, change -> {
-            revisions.observe(change);
+        ObjectCache<Node> nodeCache = informers.add(Selection.everywhere(Node.class), counted(metrics, change -> {
             nodes.accept(change);
             if (change.kind() == Change.Kind.DELETED) {
                 restarts.forget(change.key());
                 leases.forget(change.key());
             }
         }));
-        informers.add(Selection.everywhere(EndpointSlice.class), counted(metrics, change -> {
-            revisions.observe(change);
-            endpoints.accept(change);
-        }));
+        ObjectCache<EndpointSlice> slices =
+                informers.add(Selection.everywhere(EndpointSlice.class), counted(metrics, endpoints::accept));
         this.services = informers.add(
-                Selection.everywhere(Service.class), Service::keepForAnnouncing, counted(metrics, change -> {
-                    revisions.observe(change);
-                    serviceChanged(change.key());
-                }));
+                Selection.everywhere(Service.class),
+                Service::keepForAnnouncing,
+                counted(metrics, change -> serviceChanged(change.key())));
+        this.watches = Map.of(
+                WatchedKind.NODES, nodeCache,
+                WatchedKind.SERVICES, services,
+                WatchedKind.ENDPOINT_SLICES, slices,
+                WatchedKind.POOLS, pools,
+                WatchedKind.L2_ADVERTISEMENTS, advertisements);
     }
 
     /** Starts the informers. Returns immediately, even if the API server is unreachable. */
@@ -309,8 +314,17 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
-    public long revision() {
-        return revisions.newest();
+    public long revision(WatchedKind kind) {
+        return progress(kind).newest();
+    }
+
+    @Override
+    public long readUpTo(WatchedKind kind) {
+        return progress(kind).readUpTo();
+    }
+
+    private WatchProgress progress(WatchedKind kind) {
+        return Objects.requireNonNull(watches.get(kind)).progress();
     }
 
     @Override

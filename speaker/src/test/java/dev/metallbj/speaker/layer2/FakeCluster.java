@@ -14,6 +14,7 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,7 +62,12 @@ public class FakeCluster implements ClusterView {
     }
 
     @Override
-    public long revision() {
+    public long revision(WatchedKind kind) {
+        return revision;
+    }
+
+    @Override
+    public long readUpTo(WatchedKind kind) {
         return revision;
     }
 

@@ -285,6 +285,11 @@ public final class Monitor {
         }
         moves++;
         watched.record.moved(cluster.clients().indexOf(client));
+        boolean isTakeover = watched.replies.stream().map(Reply::node).toList().equals(List.of(from));
+        if (isTakeover && judge.actsOnOutdatedView(ip, from, to)) {
+            onViolation.accept(new Violation(
+                    Invariant.STABLE, to + " takes " + ip + " from healthy " + from + " with an outdated view"));
+        }
         MoveJudge.Verdict verdict = judge.judge(watched.record.service(), client, from, to);
         boolean returns = watched.vacated.remove(List.of(client, to));
         if (verdict == MoveJudge.Verdict.JUSTIFIED

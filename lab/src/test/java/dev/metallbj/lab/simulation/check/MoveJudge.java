@@ -1,5 +1,7 @@
 package dev.metallbj.lab.simulation.check;
 
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.simulation.cluster.ApiState;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.cluster.Node;
@@ -9,6 +11,8 @@ import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.time.Scheduler;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Decides from the injected faults whether an IP may move from one node to another now. */
@@ -50,6 +54,31 @@ final class MoveJudge {
                 || (lacksProof && (recently(from, misleads) || recently(to, misleads)))
                 || (lacksProof && serviceNetwork != Network.ETH0 && recently(to, Fault::impairsGossip));
         return isUncertain ? Verdict.COUNTED : Verdict.FORBIDDEN;
+    }
+
+    /**
+     * Whether a speaker that begins to announce the IP acts on an outdated Service, although gossip works and the old
+     * node is healthy and has read the current one. Nothing excuses that, not even the new node's own recent fault.
+     */
+    boolean actsOnOutdatedView(IpAddress ip, Node from, Node to) {
+        ApiState current = cluster.api().state();
+        List<String> services = cluster.servicesOf(ip);
+        Predicate<Node> isUpToDate = node -> services.stream()
+                .allMatch(service -> node.speaker()
+                        .map(speaker -> speaker.view().services().get(service))
+                        .equals(Optional.ofNullable(current.services().get(service))));
+        boolean shouldStay = services.stream().noneMatch(service -> current.isEligible(to.name(), service))
+                || current.service(services.getFirst())
+                        .home()
+                        .filter(home -> home.name().equals(from.name()))
+                        .isPresent();
+        return shouldStay
+                && isUpToDate.test(from)
+                && !isUpToDate.test(to)
+                && services.stream().allMatch(service -> current.isEligible(from.name(), service))
+                && !cluster.controlPlane().wasNotReadyWithin(AFTEREFFECT, from.name())
+                && !recently(from, fault -> disables(fault) || silences(fault) || fault.kind() == FaultKind.CORDON)
+                && !faults.anyWithin(0, Fault::impairsGossip);
     }
 
     /** Whether a fault has recently stopped the node's speaker, or cut the node off from clients. */
@@ -106,7 +135,7 @@ final class MoveJudge {
                 fault -> fault.kind() == FaultKind.MOVE_HOME && requests.test(fault) && faults.hits(fault, to));
         return isNewHome
                 || (lags ? faults.any(requests) : faults.anyWithin(AFTEREFFECT, requests))
-                || cluster.controlPlane().wasEverNotReady(from.name());
+                || cluster.controlPlane().wasNotReadyWithin(AFTEREFFECT, from.name());
     }
 
     /** Whether the fault stops the speaker of a node that it hits, or cuts that node off from clients. */

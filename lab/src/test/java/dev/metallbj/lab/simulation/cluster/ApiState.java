@@ -1,8 +1,14 @@
 package dev.metallbj.lab.simulation.cluster;
 
+import static dev.metallbj.speaker.membership.meta.WatchedKind.ENDPOINT_SLICES;
+import static dev.metallbj.speaker.membership.meta.WatchedKind.NODES;
+import static dev.metallbj.speaker.membership.meta.WatchedKind.SERVICES;
+
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -14,7 +20,7 @@ import java.util.stream.Collectors;
  * The API server's objects at one resourceVersion. The collections are never modified.
  *
  * @param revision of the last change of any object
- * @param countedRevision of the last change of a Node, Service or EndpointSlice, the only kinds that speakers count
+ * @param revisions of the last change of each kind that has had one
  * @param readySince the Ready nodes, each with the resourceVersion at which it became Ready
  * @param readySpeakers nodes whose speaker Pod is ready
  * @param containers the status of each node's speaker container
@@ -22,17 +28,26 @@ import java.util.stream.Collectors;
  */
 public record ApiState(
         long revision,
-        long countedRevision,
+        Map<WatchedKind, Long> revisions,
         SortedMap<String, NodeView> nodes,
         Map<String, String> readySince,
         Set<String> readySpeakers,
         SortedMap<String, String> containers,
         SortedMap<String, Service> services) {
     /** A Service with its endpoints, and the resourceVersion of the Service's last change. */
-    public record Service(ServiceView view, long revision) {}
+    public record Service(ServiceView view, long revision) {
+        Service withEndpoints(Endpoints endpoints) {
+            return new Service(view.withEndpoints(endpoints), revision);
+        }
+    }
 
     static final ApiState EMPTY =
-            new ApiState(0, 0, new TreeMap<>(), Map.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
+            new ApiState(0, Map.of(), new TreeMap<>(), Map.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
+
+    /** The resourceVersion of the last change of this kind, or 0. */
+    public long revision(WatchedKind kind) {
+        return revisions.getOrDefault(kind, 0L);
+    }
 
     Set<String> readyNodes() {
         return readySince.keySet();
@@ -55,22 +70,34 @@ public record ApiState(
                 && service(service).canServeFrom(node);
     }
 
-    /** What a speaker sees whose watch on the Services has read another state. */
-    ApiState withServicesOf(ApiState other) {
+    /** What a speaker sees whose watches on the Services and the EndpointSlices have read other states. */
+    ApiState withServicesOf(ApiState ofServices, ApiState ofSlices) {
+        if (ofServices.revision == revision && ofSlices.revision == revision) {
+            return this;
+        }
+        SortedMap<String, Service> combined = new TreeMap<>(ofServices.services);
+        combined.replaceAll((key, service) -> service.withEndpoints(ofSlices.endpoints(key)));
         return new ApiState(
-                Math.max(revision, other.revision),
-                Math.max(countedRevision, other.countedRevision),
+                Math.max(revision, Math.max(ofServices.revision, ofSlices.revision)),
+                Map.of(
+                        NODES, revision(NODES),
+                        SERVICES, ofServices.revision(SERVICES),
+                        ENDPOINT_SLICES, ofSlices.revision(ENDPOINT_SLICES)),
                 nodes,
                 readySince,
                 readySpeakers,
                 containers,
-                other.services);
+                combined);
+    }
+
+    private Endpoints endpoints(String key) {
+        return services.containsKey(key) ? service(key).endpoints() : new Endpoints(false, Set.of(), Set.of());
     }
 
     ApiState withNode(NodeView node) {
         return new ApiState(
                 revision + 1,
-                revision + 1,
+                afterChangeOf(NODES),
                 with(nodes, node.name(), node),
                 readySince,
                 readySpeakers,
@@ -81,7 +108,7 @@ public record ApiState(
     ApiState withReadiness(Set<String> newNodes, Set<String> newSpeakers) {
         return new ApiState(
                 newNodes.equals(readyNodes()) ? revision : revision + 1,
-                newNodes.equals(readyNodes()) ? countedRevision : revision + 1,
+                newNodes.equals(readyNodes()) ? revisions : afterChangeOf(NODES),
                 nodes,
                 newNodes.stream()
                         .collect(Collectors.toMap(
@@ -93,38 +120,43 @@ public record ApiState(
 
     ApiState withContainer(String node, String status) {
         return new ApiState(
-                revision + 1,
-                countedRevision,
-                nodes,
-                readySince,
-                readySpeakers,
-                with(containers, node, status),
-                services);
+                revision + 1, revisions, nodes, readySince, readySpeakers, with(containers, node, status), services);
     }
 
-    /** A change that affects no election, such as that of an unrelated EndpointSlice. */
+    /** A change of an EndpointSlice that affects no election. */
     ApiState withUnrelatedChange() {
-        return new ApiState(revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, services);
+        return withServices(services, ENDPOINT_SLICES);
     }
 
     ApiState withService(ServiceView view) {
-        return with(view.namespace() + "/" + view.name(), new Service(view, revision + 1));
+        String key = view.namespace() + "/" + view.name();
+        SortedMap<String, Service> next = with(services, key, new Service(view, revision + 1));
+        return view.endpoints().equals(endpoints(key))
+                ? withServices(next, SERVICES)
+                : withServices(next, SERVICES, ENDPOINT_SLICES);
     }
 
     ApiState withoutService(String key) {
         SortedMap<String, Service> rest = new TreeMap<>(services);
         rest.remove(key);
-        return new ApiState(revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, rest);
+        return withServices(rest, SERVICES, ENDPOINT_SLICES);
     }
 
     ApiState withEndpoints(String key, Endpoints endpoints) {
         Service before = Objects.requireNonNull(services.get(key));
-        return with(key, new Service(before.view.withEndpoints(endpoints), before.revision));
+        return withServices(with(services, key, before.withEndpoints(endpoints)), ENDPOINT_SLICES);
     }
 
-    private ApiState with(String key, Service service) {
-        return new ApiState(
-                revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, with(services, key, service));
+    private ApiState withServices(SortedMap<String, Service> next, WatchedKind... changed) {
+        return new ApiState(revision + 1, afterChangeOf(changed), nodes, readySince, readySpeakers, containers, next);
+    }
+
+    private Map<WatchedKind, Long> afterChangeOf(WatchedKind... changed) {
+        Map<WatchedKind, Long> next = new HashMap<>(revisions);
+        for (WatchedKind kind : changed) {
+            next.put(kind, revision + 1);
+        }
+        return next;
     }
 
     private static <T> SortedMap<String, T> with(SortedMap<String, T> map, String key, T value) {

@@ -28,7 +28,7 @@ public final class ControlPlane {
     private final Map<String, Long> leaseRenewals = new HashMap<>();
     private final Map<String, List<String>> pods = new TreeMap<>();
     private final Map<String, List<String>> terminatingPods = new TreeMap<>();
-    private final Set<String> everNotReady = new HashSet<>();
+    private final Map<String, Long> lastNotReadyAt = new HashMap<>();
     private final Map<String, Long> lastReadyAt = new HashMap<>();
     private final Set<Node> awaitingRollout = new HashSet<>();
 
@@ -54,7 +54,13 @@ public final class ControlPlane {
     }
 
     public boolean wasEverNotReady(String node) {
-        return everNotReady.contains(node);
+        return lastNotReadyAt.containsKey(node);
+    }
+
+    /** Whether the Node is NotReady, or was within this many nanoseconds. */
+    public boolean wasNotReadyWithin(long time, String node) {
+        Long at = lastNotReadyAt.get(node);
+        return at != null && cluster.scheduler().now() - at <= time;
     }
 
     /** For how many nanoseconds the Node has not been Ready. */
@@ -97,7 +103,7 @@ public final class ControlPlane {
             }
             long silence = cluster.scheduler().now() - heartbeats.getOrDefault(node.name(), Scheduler.ORIGIN);
             if (node.isMarkedNotReady() || silence > GRACE_PERIOD) {
-                everNotReady.add(node.name());
+                lastNotReadyAt.put(node.name(), cluster.scheduler().now());
                 continue;
             }
             readyNodes.add(node.name());

@@ -11,9 +11,12 @@ import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.memberlist.VirtualNetwork.Channel;
 import dev.metallbj.speaker.ethernet.MacAddress;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -53,6 +56,7 @@ public final class Node {
     private final int number;
     private final String name;
     private final SplittableRandom random;
+    private final long backoffSeed;
     private final List<Port> ports = new ArrayList<>();
     private final List<Port> servicePorts;
     private final Kernel kernel = new Kernel(ports);
@@ -60,6 +64,7 @@ public final class Node {
     private final List<WatchedKind> closedWatches = new ArrayList<>();
     private final List<GossipDelay> gossipDelays = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
+    private Optional<Cluster.Reference> metalLb;
     private Duration failoverTime;
     private ApiState proxyView = ApiState.EMPTY;
     private OptionalLong bootedAt = OptionalLong.empty();
@@ -69,6 +74,8 @@ public final class Node {
     private long watchLag;
     private long writeLag;
     private long leaseLag;
+    private boolean skipsBackoff;
+    private boolean ignoresRevisions;
 
     Node(Cluster cluster, int number, SplittableRandom random) {
         this.cluster = cluster;
@@ -77,6 +84,8 @@ public final class Node {
         this.random = random;
         watchLag = random.nextLong(1, 30) * Scheduler.MILLISECOND;
         writeLag = random.nextLong(2, 30) * Scheduler.MILLISECOND;
+        backoffSeed = Objects.hash(number, watchLag, writeLag);
+        metalLb = cluster.reference();
         Layout layout = cluster.layout();
         failoverTime = layout.failoverTime(number);
         layout.networks()
@@ -265,6 +274,11 @@ public final class Node {
         failoverTime = time;
     }
 
+    /** Selects whether the speakers that start from now on are MetalLB's. */
+    public void setRunsMetalLb(boolean runsMetalLb) {
+        metalLb = runsMetalLb ? Optional.of(new Cluster.Reference(Map.of(), 0)) : Optional.empty();
+    }
+
     Duration failoverTime() {
         return failoverTime;
     }
@@ -339,6 +353,25 @@ public final class Node {
         return reachesApi() && !closedWatches.contains(kind);
     }
 
+    /** The share of the longest backoff for which the watch waits. It is the same in MetalLB's run of a history. */
+    double backoffShare(WatchedKind kind) {
+        return skipsBackoff ? 0 : new SplittableRandom(backoffSeed + kind.name().hashCode()).nextDouble();
+    }
+
+    /** Lets the speaker's watches resume as soon as the API server is reachable. */
+    public void skipWatchBackoff() {
+        skipsBackoff = true;
+    }
+
+    /** Hides from the speaker what the other speakers have read of the API, so that it trusts an outdated view. */
+    public void ignoreReportedRevisions() {
+        ignoresRevisions = true;
+    }
+
+    boolean ignoresRevisions() {
+        return ignoresRevisions;
+    }
+
     /** Delays the watch events that this node receives. */
     public Runnable delayWatches(long delay) {
         watchLag += delay;
@@ -377,9 +410,8 @@ public final class Node {
             speakerStartedAt = cluster.scheduler().now();
             speakerStarts++;
             speaker = Optional.of(
-                    cluster.reference().isPresent()
-                            ? new ReferenceSpeaker(
-                                    cluster, this, cluster.reference().get(), random.split())
+                    metalLb.isPresent()
+                            ? new ReferenceSpeaker(cluster, this, metalLb.get(), random.split())
                             : new SpeakerProcess(cluster, this, random.split()));
         }
     }

@@ -8,6 +8,7 @@ import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -77,8 +78,13 @@ final class SpeakerCache implements ClusterView {
 
     /** Assumes the worst case: the last change before the list was a deletion, which no listed object shows. */
     @Override
-    public long revision() {
-        return state.countedRevision() == listRevision ? Math.max(0, listRevision - 1) : state.countedRevision();
+    public long revision(WatchedKind kind) {
+        return state.revision(kind) == listRevision ? Math.max(0, listRevision - 1) : state.revision(kind);
+    }
+
+    @Override
+    public long readUpTo(WatchedKind kind) {
+        return state.revision(kind);
     }
 
     @Override

@@ -31,9 +31,11 @@ import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
 import dev.metallbj.speaker.membership.config.GossipSettings;
 import dev.metallbj.speaker.membership.config.Profile;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
+import dev.metallbj.speaker.membership.meta.HoldingReport;
 import dev.metallbj.speaker.netlink.Gateways;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -167,7 +169,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                 new GossipInbox() {
                     @Override
                     public void received(DirectMessage message) {
-                        runAndWake(() -> inbox.received(message));
+                        runAndWake(() -> inbox.received(node.ignoresRevisions() ? withoutRevisions(message) : message));
                     }
 
                     @Override
@@ -179,6 +181,20 @@ final class SpeakerProcess implements SimulatedSpeaker {
                 },
                 new MemberlistMetrics(metrics),
                 (problem, message) -> reporter.speaker(problem.reason(), message));
+    }
+
+    private static DirectMessage withoutRevisions(DirectMessage message) {
+        return message instanceof HoldingReport report
+                ? new HoldingReport(
+                        report.sender(),
+                        report.session(),
+                        report.receiverSession(),
+                        report.wantsReply(),
+                        report.isSettled(),
+                        report.acknowledged(),
+                        report.page(),
+                        List.of())
+                : message;
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.metallbj.lab.simulation.fault;
 
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.lab.simulation.cluster.ApiWatch;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Node;
-import dev.metallbj.lab.simulation.cluster.WatchedKind;
 import dev.metallbj.lab.simulation.network.FrameRule;
 import dev.metallbj.lab.simulation.network.Gateway;
 import dev.metallbj.lab.simulation.network.Impairment;
@@ -13,6 +13,7 @@ import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.network.Traffic;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.memberlist.VirtualNetwork.Channel;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -247,7 +248,7 @@ public final class FaultInjector {
                             * (node.number() - 1)
                             / Math.max(1, cluster.nodes().size() - 1),
                     node.stopAgents()));
-            for (WatchedKind kind : WatchedKind.values()) {
+            for (WatchedKind kind : ApiWatch.KINDS) {
                 repairs.add(
                         delayed(random.nextLong(Math.min(returnTime, MAX_WATCH_BACKOFF) + 1), node.closeWatch(kind)));
             }

@@ -183,6 +183,7 @@ class HomeNodeScenarioTest {
     void ipMovesOnlyOnceItsNewHomeNodeSeesTheChange() {
         settle();
         String service = serviceOn("n1");
+        script.cluster().node("n2").skipWatchBackoff();
         script.begin("CONTROLLER_DOWN", "API_BLOCKED n2");
         script.api().setHome(service, "n2");
         script.run(30_000);

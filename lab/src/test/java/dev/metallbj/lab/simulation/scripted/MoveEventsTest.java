@@ -260,6 +260,7 @@ class MoveEventsTest {
     @Test
     void anOutageJustAfterAMeasuredOneIsMeasuredToo() {
         start(TrafficPolicy.LOCAL, "n1");
+        script.cluster().node("n1").skipWatchBackoff();
         script.during(14_000, "CABLE n1 eth0");
         script.run(900, 10);
         removePodsFor(1_700, "n1");

@@ -1,10 +1,13 @@
 package dev.metallbj.runtime.kubernetes.informer;
 
 import dev.metallbj.runtime.kubernetes.ResourceVersions;
+import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,11 @@ record ChangeHandler<T extends HasMetadata>(
         notifyListener(Change.Kind.DELETED, object, Optional.empty());
     }
 
+    @Override
+    public void onBeforeList(@Nullable String lastResourceVersion) {
+        cache.progress().listStarted();
+    }
+
     /** fabric8 calls this after it has delivered all objects of a list. */
     @Override
     public void onList(String resourceVersion, boolean remainedEmpty) {
@@ -49,5 +57,14 @@ record ChangeHandler<T extends HasMetadata>(
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).addKeyValue("object", key).log("failed to handle a watch event");
         }
+        cache.progress().delivered(revision(object));
+    }
+
+    private static long revision(HasMetadata object) {
+        // A BriefObject would copy all of its metadata.
+        return object instanceof BriefObject brief
+                ? brief.revision()
+                : ResourceVersions.number(
+                        Objects.requireNonNullElse(object.getMetadata().getResourceVersion(), ""));
     }
 }

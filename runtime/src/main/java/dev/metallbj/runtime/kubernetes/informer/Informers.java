@@ -106,7 +106,10 @@ public final class Informers implements AutoCloseable {
      * objects, it also covers deletions. Thread-safe once the caches are declared.
      */
     public long listRevision() {
-        return caches.stream().mapToLong(ObjectCache::listRevision).max().orElse(0);
+        return caches.stream()
+                .mapToLong(cache -> cache.progress().listRevision())
+                .max()
+                .orElse(0);
     }
 
     /** Stops all watches. The caches keep their objects. */

@@ -12,8 +12,8 @@ public final class ObjectCache<T extends HasMetadata> {
 
     private final TrimmedStore<T> store;
     private final AtomicLong changes = new AtomicLong();
+    private final WatchProgress progress = new WatchProgress();
     private volatile boolean synced;
-    private volatile long listRevision;
 
     ObjectCache(TrimmedStore<T> store) {
         this.store = store;
@@ -55,13 +55,14 @@ public final class ObjectCache<T extends HasMetadata> {
         return synced;
     }
 
-    long listRevision() {
-        return listRevision;
+    /** Returns a live view of how far the listener has received the changes. */
+    public WatchProgress progress() {
+        return progress;
     }
 
     /** Records that a list has been delivered. Returns true the first time that it is called. */
     boolean markSynced(long revision) {
-        listRevision = revision;
+        progress.listEnded(revision);
         boolean first = !synced;
         synced = true;
         return first;

@@ -6,6 +6,7 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.standin.KubeletView;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -30,8 +31,15 @@ public interface ClusterView extends KubeletView {
     /** Calls {@code reader} with namespace/name of every Service that {@link #service} may know, in any order. */
     void forEachService(Consumer<String> reader);
 
+    /** Returns the resourceVersion of the newest object or deletion of this kind that was read. */
+    long revision(WatchedKind kind);
+
     /** Returns the highest resourceVersion that was read of any Service, Node or EndpointSlice. */
-    long revision();
+    default long revision() {
+        return Math.max(
+                revision(WatchedKind.NODES),
+                Math.max(revision(WatchedKind.SERVICES), revision(WatchedKind.ENDPOINT_SLICES)));
+    }
 
     /**
      * Returns the resourceVersion of the newest list. Unlike {@link #revision}, it includes deletions that happened
@@ -39,7 +47,10 @@ public interface ClusterView extends KubeletView {
      */
     long listRevision();
 
-    /** Returns the resourceVersion up to which the API has been read. */
+    /** Returns the resourceVersion up to which every change of this kind has been read and notified. */
+    long readUpTo(WatchedKind kind);
+
+    /** Returns the resourceVersion up to which the foremost watch has read the API. Other watches may lag. */
     default long readUpTo() {
         return Math.max(revision(), listRevision());
     }

@@ -110,6 +110,7 @@ public final class OwnershipTable {
                 case Step.Effect.Defend() -> service.decidedIps.forEach(claims::repeat);
                 case Step.Effect.ConfirmHoldings(long since) -> context.sync.pollAll(since);
                 case Step.Effect.Watch(String speaker) -> service.watched = watched.replace(service.watched, speaker);
+                case Step.Effect.AwaitCatchUp(String speaker) -> context.sync.awaitCatchUp(speaker);
                 case Step.Effect.Withdraw(String reason) -> service.withdrawalReason = reason;
                 case Step.Effect.RequestStandIn(String node) ->
                     context.standIns.request(

@@ -23,6 +23,9 @@ record Step(Ownership next, String reason, long dueAt, List<Effect> effects) {
         /** Keep checking that a speaker responds, because this one would otherwise have to follow the election. */
         record Watch(String speaker) implements Effect {}
 
+        /** Step again when this speaker has read every change that the watched one has. */
+        record AwaitCatchUp(String speaker) implements Effect {}
+
         /** Keep checking a node whose speaker is down. */
         record RequestStandIn(String node) implements Effect {}
 

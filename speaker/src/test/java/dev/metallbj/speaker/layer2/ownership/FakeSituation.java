@@ -21,6 +21,8 @@ final class FakeSituation implements Situation {
     List<String> ranking = List.of(SELF, "other");
     Optional<HomeNode> home = Optional.empty();
     long revision = 10;
+    boolean isCaughtUp = true;
+    boolean keepsByApi;
     boolean canAnnounce = true;
     boolean canServe = true;
     boolean lacksClientInterface;
@@ -74,6 +76,11 @@ final class FakeSituation implements Situation {
     @Override
     public long readUpTo() {
         return revision;
+    }
+
+    @Override
+    public boolean isCaughtUpWith(String speaker) {
+        return isCaughtUp;
     }
 
     @Override
@@ -164,6 +171,11 @@ final class FakeSituation implements Situation {
     @Override
     public boolean keeps(String node, Tenure tenure) {
         return keeping.contains(node);
+    }
+
+    @Override
+    public boolean keepsByApi(String node, Tenure tenure) {
+        return keepsByApi;
     }
 
     @Override

@@ -89,6 +89,34 @@ final class OwnershipRulesTest {
     }
 
     @Test
+    void aNewerObjectOverrulesAHolderOnlyWhenNoWatchLags() {
+        otherHolds(Standing.ELECTED, 9);
+        situation.isCaughtUp = false;
+        assertEquals(OWNED_BY_OTHER, step());
+        assertEquals(List.of(new Effect.Watch(OTHER), new Effect.AwaitCatchUp(OTHER)), last.effects());
+
+        situation.isCaughtUp = true;
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void aSpeakerThatLagsActsOnAFaultThatGossipReports() {
+        otherHolds(Standing.ELECTED, 9);
+        situation.isCaughtUp = false;
+        situation.keepsByApi = true;
+
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void aSpeakerThatLagsTakesReleasedIps() {
+        otherHolds(Standing.RELEASING, 11);
+        situation.isCaughtUp = false;
+
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
     void aReleaseThatOvertakesTheSignalOfAReplacementLeadsToAStandIn() {
         otherHolds(Standing.RELEASING, 10);
         situation.keeping.add(OTHER);

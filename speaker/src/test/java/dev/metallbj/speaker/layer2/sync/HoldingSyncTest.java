@@ -12,6 +12,7 @@ import dev.metallbj.speaker.membership.meta.Holding;
 import dev.metallbj.speaker.membership.meta.Holding.Standing;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.HoldingReport;
+import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the replication of holdings from speaker b to speaker a (behaviour 7.1). */
@@ -49,6 +51,39 @@ final class HoldingSyncTest {
         assertFalse(a.isPending());
         assertEquals(Set.of("b"), a.takeChangedNodes());
         assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @ParameterizedTest
+    @EnumSource(WatchedKind.class)
+    void aSpeakerIsCaughtUpOnlyIfEveryWatchIs(WatchedKind lagging) {
+        group.speaker("b").follow(ApiProgress.of(_ -> 7L, _ -> 8L), group.now);
+        a.follow(ApiProgress.of(_ -> 6L, kind -> kind == lagging ? 6L : 20L), group.now);
+        report(Optional.of(ELECTED));
+        assertEquals(Set.of("b"), a.takeChangedNodes());
+        assertFalse(a.isCaughtUpWith("b", group.now));
+
+        a.awaitCatchUp("b");
+        a.follow(ApiProgress.of(_ -> 6L, _ -> 7L), group.now);
+
+        assertTrue(a.isCaughtUpWith("b", group.now));
+        assertEquals(Set.of("b"), a.takeChangedNodes());
+    }
+
+    @Test
+    void anOldReportDoesNotShowWhatASpeakerHasRead() {
+        report(Optional.of(ELECTED));
+        assertEquals(Set.of("b"), a.takeChangedNodes());
+        group.run(SECOND);
+        assertFalse(a.isCaughtUpWith("b", group.now));
+
+        a.watch(Set.of("b"));
+        a.awaitCatchUp("b");
+        group.run(MOMENT);
+        assertTrue(a.isCaughtUpWith("b", group.now));
+        assertEquals(Set.of("b"), a.takeChangedNodes());
+
+        group.run(SECOND.multipliedBy(3));
+        assertEquals(Set.of(), a.takeChangedNodes(), "later polls cause no evaluation");
     }
 
     @Test

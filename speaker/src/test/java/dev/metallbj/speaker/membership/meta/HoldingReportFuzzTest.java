@@ -58,7 +58,8 @@ final class HoldingReportFuzzTest {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextLong(),
-                page);
+                page,
+                random.longs(random.nextInt(7)).boxed().toList());
     }
 
     private Change change() {

@@ -23,6 +23,7 @@ final class HoldingReportTest {
     private static final String REMOVAL = "00 c0000201";
     private static final String ELECTED = "62 c0000202 0000000000000100";
     private static final String STAND_IN = "97 20010db8000000000000000000000003 0000000000000200 02 6e32";
+    private static final String REVISION = "0000000000000300 0000000000000000";
 
     private static final List<Change> CHANGES = List.of(
             new Change(IpAddress.parse("192.0.2.1"), Optional.empty()),
@@ -42,9 +43,25 @@ final class HoldingReportTest {
     }
 
     @Test
+    void theRevisionsFollowTheChanges() {
+        Bytes message = hex(HEADER + ELECTED + "09" + REVISION + "09 0000000000000000 0000000000000000");
+        HoldingReport report = report(CHANGES.subList(1, 2), List.of(0x300L, 0L));
+
+        assertEquals(message, report.encode());
+        assertEquals(Optional.of(report), DirectMessage.decode(message));
+    }
+
+    @Test
+    void withoutItsFlagARevisionIsTheRemovalOfAReservedAddress() {
+        Change removal = new Change(IpAddress.parse("0:0:0:300::"), Optional.empty());
+
+        assertEquals(Optional.of(report(List.of(removal))), DirectMessage.decode(hex(HEADER + "01" + REVISION)));
+    }
+
+    @Test
     void theTwoHeaderFlagsAreIndependent() {
-        HoldingReport request = new HoldingReport("n1", 1, 0, true, false, 0, Page.NONE);
-        HoldingReport settled = new HoldingReport("n1", 1, 0, false, true, 0, Page.NONE);
+        HoldingReport request = new HoldingReport("n1", 1, 0, true, false, 0, Page.NONE, List.of());
+        HoldingReport settled = new HoldingReport("n1", 1, 0, false, true, 0, Page.NONE, List.of());
 
         assertEquals(1, request.encode().at(4));
         assertEquals(2, settled.encode().at(4));
@@ -79,7 +96,11 @@ final class HoldingReportTest {
     }
 
     private static HoldingReport report(List<Change> changes) {
-        return new HoldingReport("n1", 0x11, 0x22, true, true, 0x33, new Page(4, 7, 9, changes));
+        return report(changes, List.of());
+    }
+
+    private static HoldingReport report(List<Change> changes, List<Long> revisions) {
+        return new HoldingReport("n1", 0x11, 0x22, true, true, 0x33, new Page(4, 7, 9, changes), revisions);
     }
 
     private static Bytes hex(String digits) {
