@@ -170,8 +170,9 @@ final class ReferenceSpeaker implements SimulatedSpeaker, Delegate {
     }
 
     private boolean wins(String service, IpAddress ip) {
-        String first =
-                reference.firstChoices().getOrDefault(cluster.servicesOf(ip).getFirst(), "");
+        String first = reference.firstChoices().isEmpty()
+                ? ""
+                : reference.firstChoices().getOrDefault(cluster.servicesOf(ip).getFirst(), "");
         if (members.contains(first) && view.isEligible(first, service)) {
             return first.equals(node.name());
         }
