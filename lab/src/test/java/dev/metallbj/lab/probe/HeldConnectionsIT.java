@@ -9,8 +9,6 @@ import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,8 +25,8 @@ class HeldConnectionsIT {
             Host a = segment.addNode("a", 0, List.of("eth0"));
             Host b = segment.addNode("b", 1, List.of("eth0"));
             ClientHost client = new ClientHost(segment.addClient("client", 0), run);
-            HttpServer one = serve(a);
-            HttpServer other = serve(b);
+            HttpServer one = KeepAliveServer.start(a, PORT);
+            HttpServer other = KeepAliveServer.start(b, PORT);
             List<String> ips = List.of(a.addresses().v4(), b.addresses().v4());
             try (HeldConnections held = HeldConnections.open(client, ips, PORT, 5)) {
                 HeldReport before = held.settledReport();
@@ -47,20 +45,6 @@ class HeldConnectionsIT {
                 other.stop(0);
             }
         }
-    }
-
-    private static HttpServer serve(Host host) throws IOException {
-        HttpServer server = host.namespace()
-                .call(() ->
-                        HttpServer.create(new InetSocketAddress(host.addresses().v4(), PORT), 0));
-        byte[] name = host.name().getBytes(StandardCharsets.UTF_8);
-        server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, name.length);
-            exchange.getResponseBody().write(name);
-            exchange.close();
-        });
-        server.start();
-        return server;
     }
 
     @Test
