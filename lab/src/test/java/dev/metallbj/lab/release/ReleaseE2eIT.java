@@ -148,10 +148,14 @@ class ReleaseE2eIT {
         String sums = Files.readString(files.resolve("SHA256SUMS"));
         String image = "image: " + REGISTRY + "/metallb-java:" + ProjectFiles.version();
         Map<String, String> expectedLines = Map.of(
-                "install.yaml", image,
-                "metallb-native.yaml", image,
-                "metallb-native-https.yaml", "--metrics-secure",
-                "metallb-migration.yaml", "name: metallb:controller-migration");
+                "install.yaml",
+                image,
+                "metallb-native.yaml",
+                image,
+                "metallb-native-https.yaml",
+                "--metrics-secure",
+                "metallb-migration.yaml",
+                "name: metallb:controller-migration");
         for (Map.Entry<String, String> expected : expectedLines.entrySet()) {
             String name = expected.getKey();
             assertTrue(Files.readString(files.resolve(name)).contains(expected.getValue()), name);
