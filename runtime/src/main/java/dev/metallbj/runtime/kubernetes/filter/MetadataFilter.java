@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes unused metadata from the JSON of a list or a watch while it is received, so that memory use does not depend
- * on what users store there. It expects the API server's JSON in UTF-8. Use one instance per response, on one thread at
- * a time.
+ * Removes unused metadata from the JSON of a list, a watch or an object while it is received, so that memory use does
+ * not depend on what users store there. It expects the API server's JSON in UTF-8. Use one instance per response, on
+ * one thread at a time.
  *
  * <p>Managed fields, owner references and annotations other than MetalLB's are dropped. The end of a long annotation
  * value is replaced with its hash, so that different values stay different. Labels and annotations are dropped beyond a
@@ -95,6 +95,11 @@ final class MetadataFilter {
     /** Creates a filter for lines of {@code {"type": ..., "object": {"metadata": ...}}}. */
     static MetadataFilter ofWatch() {
         return new MetadataFilter(2);
+    }
+
+    /** Creates a filter for {@code {"metadata": ...}}. */
+    static MetadataFilter ofObject() {
+        return new MetadataFilter(1);
     }
 
     /** Makes this filter keep owner references. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ public final class MetadataFilterInterceptor implements Interceptor {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataFilterInterceptor.class);
 
     private static final String METALLB_API_PATH = "/apis/" + MetallbResource.GROUP + "/";
+    private static final Pattern SERVICE_STATUS_PATH = Pattern.compile("/services/[^/]+/status$");
 
     /** The reduced page sizes, by URL path. */
     private final Map<String, Long> pageSizes = new ConcurrentHashMap<>();
@@ -52,11 +54,19 @@ public final class MetadataFilterInterceptor implements Interceptor {
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {
-        if (RequestQuery.isWatch(request)) {
-            MetadataFilter filter = filter(MetadataFilter.ofWatch(), request.uri());
+        boolean isWatch = RequestQuery.isWatch(request);
+        if (isWatch || isServiceStatusPatch(request)) {
+            MetadataFilter filter =
+                    filter(isWatch ? MetadataFilter.ofWatch() : MetadataFilter.ofObject(), request.uri());
             return (buffers, body) -> consumer.consume(filtered(filter, buffers), body);
         }
         return RequestQuery.isListPage(request) ? new Page(consumer, request.uri()) : consumer;
+    }
+
+    /** The controller uses this response until the watch event arrives, so both must show the same Service. */
+    private static boolean isServiceStatusPatch(HttpRequest request) {
+        return request.method().equals("PATCH")
+                && SERVICE_STATUS_PATH.matcher(request.uri().getPath()).find();
     }
 
     /** Keeps the owner references of MetalLB's resources, which only speakers and administrators can write. */

@@ -42,6 +42,11 @@ class MetadataFilterTest {
     }
 
     @Test
+    void dropsUnusedMetadataFromAnObject() throws IOException {
+        assertEquals(JSON.readTree(LEFT), JSON.readTree(filter(MetadataFilter.ofObject(), OBJECT, 7)));
+    }
+
+    @Test
     void keepsOwnerReferencesOnRequest() throws IOException {
         String line =
                 "{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"managedFields\":[{}],\"ownerReferences\":[{\"uid\":\"u\"}]}}}";
