@@ -168,6 +168,7 @@ class AssignmentIT {
     @Test
     void deletingAPoolRemovesItsIpsAndMetrics() {
         cluster.create(shop, "web");
+        cluster.awaitIps(shop, "web", "192.0.2.8");
         cluster.create(shop, "pinned", annotated("address-pool", "green"));
         cluster.awaitIps(shop, "pinned", "192.0.2.9");
         cluster.applyPool("blue", "198.51.100.0/30");

@@ -301,7 +301,7 @@ class PendingServiceIT {
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"metadata\": {\"annotations\": {\"metallb.io/loadBalancerIPs\": \"192.0.2.\"}}}");
 
-        awaitCondition("web", "True", "Invalid");
+        awaitCondition("web", "False", "Invalid");
         cluster.awaitEvent(shop, "web", "Warning LoadBalancerFailed", "\"192.0.2.\" is not an IPv4 or IPv6 address");
         assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
         assertTrue(cluster.hasDefaultIpMode(shop, "web"));
