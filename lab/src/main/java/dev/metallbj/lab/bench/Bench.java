@@ -1,6 +1,7 @@
 package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.bench.aging.AgingBenchmark;
+import dev.metallbj.lab.bench.assignment.BacklogBenchmark;
 import dev.metallbj.lab.bench.assignment.BulkAssignmentBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverTimeBenchmark;
@@ -74,6 +75,10 @@ public final class Bench {
                     "assignment",
                     "bulk IP assignment, compared with a plain write loop",
                     new BulkAssignmentBenchmark()),
+            new BenchmarkDefinition(
+                    "backlog",
+                    "a new Service's wait for its IP, and the cost of a crash, while 1,000 of 10,000 Services are unsatisfied",
+                    new BacklogBenchmark()),
             new BenchmarkDefinition(
                     "requests", "API requests per Service, by verb and resource", new ApiRequestsBenchmark()),
             new BenchmarkDefinition(
