@@ -53,6 +53,22 @@ class RareSituationsTest extends ScenarioFixture {
             Step.edit("a", "RequireDualStack", spec -> spec.withFamilyPolicy("RequireDualStack"));
 
     @Test
+    void aGatewayIsWithdrawnWhileAPoolIsInvalid() {
+        run(TWO_IPS, sharingDualStack("a", 80), applyPool("typo", "192.0.2.90"));
+        run(Step.setHosts(List.of(), List.of("192.0.2.1")), DUAL_STACK, Step.setHosts(List.of(), List.of()), SETTLE);
+        assertIps("a=1,2001:db8::");
+    }
+
+    @Test
+    void anIpGetsItsOwnWaitAfterTheOtherHasWaitedForTheChartValues() {
+        run(DUAL_STACK, sharingDualStack("a", 80), Step.expectPools(PlanFixtures.pool("p", "2001:db8::/127")));
+        run(TWO_IPS, SETTLE, applyPool("p", "192.0.2.2/32", "2001:db8::/127"), pass(14));
+        assertIps("a=1,2001:db8::");
+        run(SETTLE);
+        assertIps("a=2001:db8::,2");
+    }
+
+    @Test
     void homeNodesSettleAcrossAChainOfSharedIps() {
         run(DUAL_STACK, sharingDualStack("a", 80), sharingDualStack("b", 80), SETTLE);
         assertNotEquals(homeNode("a"), homeNode("b"));

@@ -56,10 +56,14 @@ final class WaitTimers {
         reportDelay = shortWait + shortWait / 3;
     }
 
-    /** Returns the start times of the Service's timers, unless its IPs have changed since. */
+    /** Returns the start times of the Service's timers, unless it has other IPs now, or other ones are in no pool. */
     Map<Cause, Long> of(CurrentIps current) {
         Timers timers = byService.get(current.service().key());
-        return timers != null && timers.current().ips().equals(current.ips()) ? timers.started() : Map.of();
+        return timers != null
+                        && timers.current().ips().equals(current.ips())
+                        && timers.current().outside().equals(current.outside())
+                ? timers.started()
+                : Map.of();
     }
 
     /** Replaces the Service's timers. */
