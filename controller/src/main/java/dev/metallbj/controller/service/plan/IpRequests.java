@@ -12,6 +12,7 @@ import dev.metallbj.controller.service.request.ServiceView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Indexes the Services that request IPs which they do not have. Pure; used on the reconciler thread. */
 final class IpRequests {
@@ -25,7 +26,9 @@ final class IpRequests {
         this.allocator = allocator;
     }
 
-    void record(ServiceView service) {
+    /** Returns whether the Service's entry has changed. */
+    boolean record(ServiceView service) {
+        Request before = byService.get(service.key());
         forget(service.key());
         if (service.isLoadBalancer()
                 && RequestedAddresses.of(service) instanceof Specific(List<IpAddress> ips)
@@ -38,6 +41,7 @@ final class IpRequests {
             byService.put(service.key(), request);
             ips.forEach(ip -> byIp.computeIfAbsent(ip, _ -> new HashMap<>()).put(service.key(), request));
         }
+        return !Objects.equals(before, byService.get(service.key()));
     }
 
     void forget(ServiceKey service) {
