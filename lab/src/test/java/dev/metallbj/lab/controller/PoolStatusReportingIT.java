@@ -84,7 +84,8 @@ class PoolStatusReportingIT {
         cluster.applyPool(name, "0.0.0.0/0", "::/0");
         cluster.create(shop, "web", annotated("loadBalancerIPs", "203.0.113.1"));
 
-        awaitRow(name, "1,9223372036854775807,1,4294967295,0,9223372036854775807]");
+        // The API server's certificate lists 127.0.0.1 and its cluster IP, which are skipped.
+        awaitRow(name, "1,9223372036854775807,1,4294967293,0,9223372036854775807]");
         cluster.awaitAssigned(shop, "web");
         assertEquals(name, cluster.poolOf(shop, "web"));
     }
