@@ -61,13 +61,6 @@ class ReturningSpeakerIT {
             metadata: {name: returning}
             """;
 
-    private static final String SERVICE = """
-            apiVersion: v1
-            kind: Service
-            metadata: {name: %s, annotations: {metallb.io/loadBalancerIPs: %s}}
-            spec: {type: LoadBalancer, externalTrafficPolicy: %s, ports: [{port: 80}]}
-            """;
-
     private final ProductFixture product = ProductFixture.start(Lab.withSharedApiServer());
     private final Lab lab = product.lab();
     private final LabNode returning = lab.nodes().get(1);
@@ -100,7 +93,12 @@ class ReturningSpeakerIT {
         product.awaitMembers(lab.nodes().size());
         lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
         for (int i = 0; i < SERVICES; i++) {
-            String manifest = SERVICE.formatted(name(i), ips.get(i), isLocal(i) ? "Local" : "Cluster");
+            String manifest = """
+                    apiVersion: v1
+                    kind: Service
+                    metadata: {name: %s, annotations: {metallb.io/loadBalancerIPs: %s}}
+                    spec: {type: LoadBalancer, externalTrafficPolicy: %s, ports: [{port: 80}]}
+                    """.formatted(name(i), ips.get(i), isLocal(i) ? "Local" : "Cluster");
             lab.apiServer().manifests().applyText(manifest, "default", Map.of());
             product.serveEverywhere("default", name(i));
         }
