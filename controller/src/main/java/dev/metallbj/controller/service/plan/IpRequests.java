@@ -57,7 +57,7 @@ final class IpRequests {
         return byIp.getOrDefault(ip, Map.of()).values().stream()
                 .filter(request -> holders(request, ip).contains(holder))
                 .filter(request -> request.ips().stream()
-                        .allMatch(each -> holders(request, each).stream().allMatch(other -> asksToLeave(other, each))))
+                        .allMatch(each -> holders(request, each).stream().allMatch(other -> asksForOther(other, each))))
                 .anyMatch(request -> allocator
                         .allowedPoolOf(request.service(), request.ips())
                         .filter(pool ->
@@ -69,7 +69,8 @@ final class IpRequests {
         return allocator.conflictingServices(request.service(), List.of(ip));
     }
 
-    private boolean asksToLeave(ServiceKey service, IpAddress ip) {
+    /** Returns whether the Service requests IPs, but not this one. */
+    boolean asksForOther(ServiceKey service, IpAddress ip) {
         Request request = byService.get(service);
         return request != null && !request.ips().contains(ip);
     }
