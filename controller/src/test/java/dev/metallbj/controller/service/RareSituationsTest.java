@@ -53,6 +53,14 @@ class RareSituationsTest extends ScenarioFixture {
             Step.edit("a", "RequireDualStack", spec -> spec.withFamilyPolicy("RequireDualStack"));
 
     @Test
+    void anotherClassMakesTheLastOrdinaryIpOfAPoolASkippedOne() {
+        run(TWO_IPS, Step.setHosts(List.of("192.0.2.2"), List.of()), createService("a"), createService("b"), SETTLE);
+        assertIps("a=1 b=");
+        run(Step.setIpsOfOtherClass("x", List.of("192.0.2.1")), SETTLE);
+        assertIps("a=1 b=2 x=1");
+    }
+
+    @Test
     void aGatewayIsWithdrawnWhileAPoolIsInvalid() {
         run(TWO_IPS, sharingDualStack("a", 80), applyPool("typo", "192.0.2.90"));
         run(Step.setHosts(List.of(), List.of("192.0.2.1")), DUAL_STACK, Step.setHosts(List.of(), List.of()), SETTLE);
