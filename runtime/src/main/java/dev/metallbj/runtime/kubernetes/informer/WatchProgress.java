@@ -12,7 +12,7 @@ public final class WatchProgress {
 
     WatchProgress() {}
 
-    /** Returns the resourceVersion of the newest object or deletion that the listener has received. */
+    /** Returns the resourceVersion of the newest object or deletion received; 0 after a restore of etcd. */
     public long newest() {
         return newest;
     }
@@ -47,7 +47,9 @@ public final class WatchProgress {
         isListing = false;
         listRevision = revision;
         readUpTo = revision;
-        // The list is older than an earlier change if etcd was restored.
-        newest = Math.min(newest, revision);
+        if (newest > revision) {
+            // etcd was restored. The list's own resourceVersion is no change that other watches would ever receive.
+            newest = 0;
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.metallbj.runtime.kubernetes.informer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.runtime.kubernetes.model.Service;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,23 @@ class WatchProgressTest {
 
         list("9", "7");
 
-        assertProgress(9, 9);
+        assertProgress(0, 9);
+
+        handler.onUpdate(service("7"), service("10"));
+        assertProgress(10, 10);
+    }
+
+    @Test
+    void anObjectWithFullMetadataCountsToo() {
+        ObjectCache<Namespace> namespaces = new ObjectCache<>(new TrimmedStore<>());
+        var changes = new ChangeHandler<>(new TrimmedStore<>(), namespaces, _ -> {}, () -> {});
+        Namespace namespace = new Namespace();
+        namespace.setMetadata(service("7").getMetadata());
+        assertEquals(0, namespaces.progress().newest());
+
+        changes.onAdd(namespace);
+
+        assertEquals(7, namespaces.progress().newest());
     }
 
     @Test
