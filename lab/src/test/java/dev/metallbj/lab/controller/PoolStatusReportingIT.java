@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +89,48 @@ class PoolStatusReportingIT {
         awaitRow(name, "1,9223372036854775807,1,4294967293,0,9223372036854775807]");
         cluster.awaitAssigned(shop, "web");
         assertEquals(name, cluster.poolOf(shop, "web"));
+    }
+
+    @Test
+    void aCertificateIpThatASpeakerFindsOnItsNodeIsNotAvailable() {
+        // A certificate that lists the IPs of two Services no longer withholds its free IPs.
+        cluster.applyPool("green", "127.0.0.1/32", "198.18.0.1/32", "192.0.2.8/32");
+        cluster.create(shop, "one", annotated("loadBalancerIPs", "127.0.0.1"));
+        cluster.create(shop, "two", annotated("loadBalancerIPs", "198.18.0.1"));
+        cluster.awaitAssigned(shop, "one");
+        cluster.awaitAssigned(shop, "two");
+        try {
+            cluster.applyPool("green", "127.0.0.1/32", "198.18.0.1/32", "192.0.2.8/31");
+            awaitRow("green", "2,2,2,2,0,0]");
+            cluster.delete(shop, "two");
+            awaitRow("green", "1,3,1,3,0,0]");
+
+            cluster.server().manifests().applyText("""
+                    apiVersion: metallb.io/v1beta1
+                    kind: ConfigurationState
+                    metadata:
+                      name: speaker-a
+                      labels: {metallb.io/component-type: speaker, metallb.io/node-name: a}
+                    """, SYSTEM, Map.of());
+            patchStatus(speakerState(), """
+                    {"result": "Valid", "conditions": [{"type": "KernelAnswers", "status": "True", "reason": "Error",
+                      "message": "eth0: the kernel itself replies on eth0 for 198.18.0.1 of pool green, because x\\n  fix",
+                      "lastTransitionTime": "2026-01-01T00:00:00Z"}]}""");
+            awaitRow("green", "1,2,1,2,0,0]");
+        } finally {
+            // The controller remembers both facts until it restarts.
+            speakerState().delete();
+            cluster.stopController();
+            removeAll();
+            cluster.runController();
+        }
+    }
+
+    private static Resource<ConfigurationState> speakerState() {
+        return cluster.client()
+                .resources(ConfigurationState.class)
+                .inNamespace(SYSTEM)
+                .withName("speaker-a");
     }
 
     @Test
