@@ -111,7 +111,7 @@ public final class BacklogBenchmark implements Measurement {
             reportLatencies(state, Measure.of("CPU per change", millis / (rounds * CHANGES_PER_ROUND), "ms"));
         }
 
-        /** The chain resolves by itself, so the rounds last as long as it does. */
+        /** The chain resolves without intervention, so the rounds last as long as it does. */
         private void measureChain(Backlog backlog) {
             try (AddressWatch watch = backlog.watch()) {
                 Duration before = cpu();
