@@ -58,9 +58,10 @@ check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 test: test-tools apiserver helm $(IF_NATIVE) ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
-# The profile has its own output directory. At a low priority, a test JVM can take minutes to exit.
+# The profile has its own output directory. C2 makes the simulator several times faster, and one JVM compiles it only once.
+# At a low priority, that JVM can take minutes to exit.
 test-simulations: toolchain ## Run the simulations tagged long, with the classes of make lint. Can run at the same time as the other tests.
-	@$(MVN) -Plint test -Dunit.groups=long -Dsurefire.exitTimeout=1200
+	@$(MVN) -Plint test -Dunit.groups=long -Dtest.jit.level=4 -Dunit.forks=1 -Dsurefire.exitTimeout=1200
 
 test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the integration tests that make test omits. SLOW=1 adds those tagged slow.
 	@$(PACKAGES) --optional network gossip monitoring browser routers proxy manual lint

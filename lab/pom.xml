@@ -19,6 +19,8 @@
       Training saves only one CPU second for each component start, so it pays off only for a full test run.
     -->
     <training.skip>true</training.skip>
+    <!-- No other module is being built by then, so the unit tests can use both cores of a small machine. -->
+    <unit.forks>2</unit.forks>
     <!-- Integration tests mostly wait, so several JVMs share the machine. -->
     <integration.forks>3</integration.forks>
     <lab.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC</lab.jvm.flags>
@@ -60,12 +62,11 @@
 
   <build>
     <plugins>
-      <!-- No other module is being built by now, so the unit tests can use both cores of a small machine. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>${unit.forks}</forkCount>
         </configuration>
       </plugin>
       <!-- The class path of the demo and the benchmarks. -->
