@@ -126,7 +126,10 @@ final class MoveJudge {
     boolean isRequested(String service, Node from, Node to) {
         boolean lags = faults.anyWithin(
                 AFTEREFFECT,
-                fault -> fault.kind() == FaultKind.API_LAG || fault.blocksApi() || fault.impairs(Network.ETH0));
+                fault -> fault.kind() == FaultKind.API_LAG
+                        || fault.kind() == FaultKind.API_DOWN
+                        || fault.blocksApi()
+                        || fault.impairs(Network.ETH0));
         Predicate<Fault> requests = fault -> fault.kind() == FaultKind.MOVE_HOME
                 ? faults.service(fault).equals(service)
                 : fault.kind().isApiChange() && (faults.hits(fault, from) || faults.hits(fault, to));
