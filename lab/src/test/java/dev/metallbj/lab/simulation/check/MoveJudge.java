@@ -51,6 +51,7 @@ final class MoveJudge {
         }
         Predicate<Fault> misleads = fault -> fault.impairsGossip() && fault.kind() != FaultKind.SWITCH_OFF;
         boolean isUncertain = isDisabled(to)
+                || to.timeSinceFirstList() <= AFTEREFFECT
                 || (lacksProof && (recently(from, misleads) || recently(to, misleads)))
                 || (lacksProof && serviceNetwork != Network.ETH0 && recently(to, Fault::impairsGossip));
         return isUncertain ? Verdict.COUNTED : Verdict.FORBIDDEN;

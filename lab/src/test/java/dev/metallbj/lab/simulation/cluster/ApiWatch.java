@@ -87,6 +87,9 @@ public final class ApiWatch {
     }
 
     private void deliver(List<WatchedKind> kinds, ApiState sent) {
+        if (received.size() < KINDS.size()) {
+            node.recordFirstList();
+        }
         kinds.forEach(
                 kind -> received.merge(kind, sent, (before, _) -> before.revision() > sent.revision() ? before : sent));
         ApiState nodes = received.get(WatchedKind.NODES);

@@ -74,6 +74,7 @@ public final class Node {
     private long watchLag;
     private long writeLag;
     private long leaseLag;
+    private long listedAt;
     private boolean skipsBackoff;
     private boolean ignoresRevisions;
 
@@ -356,6 +357,15 @@ public final class Node {
     /** The share of the longest backoff for which the watch waits. It is the same in MetalLB's run of a history. */
     double backoffShare(WatchedKind kind) {
         return skipsBackoff ? 0 : new SplittableRandom(backoffSeed + kind.name().hashCode()).nextDouble();
+    }
+
+    void recordFirstList() {
+        listedAt = cluster.scheduler().now();
+    }
+
+    /** For how many nanoseconds the speaker has had its first lists, without which it does nothing. */
+    public long timeSinceFirstList() {
+        return cluster.scheduler().now() - listedAt;
     }
 
     /** Lets the speaker's watches resume as soon as the API server is reachable. */
