@@ -79,6 +79,21 @@ class OutdatedViewTest {
         assertOwnersStay(script, resume);
     }
 
+    /** To the returning node, the holder's endpoints are new, and its own are old. */
+    @Test
+    void aReturningNodeDoesNotTakeIpsFromEndpointsThatItHasJustRead() {
+        Script script = startOnN2(TrafficPolicy.LOCAL, "IDLE");
+        Runnable resume = closeWatches(script, "n2", WatchedKind.SERVICES, WatchedKind.ENDPOINT_SLICES);
+        script.begin(CABLE);
+        movePods(script, "n2", "n3");
+        script.settle(OUTAGE);
+        assertAllOn(script, "n3");
+
+        script.end(CABLE);
+
+        assertOwnersStay(script, resume);
+    }
+
     /** Without a loss of carrier, the speaker still replies when it returns, so it has to withdraw. */
     @ParameterizedTest
     @EnumSource(TrafficPolicy.class)
@@ -173,8 +188,8 @@ class OutdatedViewTest {
         return script;
     }
 
-    private static void movePods(Script script, String node) {
-        script.services().forEach(service -> script.api().setPods(service, List.of(node), List.of(node)));
+    private static void movePods(Script script, String... nodes) {
+        script.services().forEach(service -> script.api().setPods(service, List.of(nodes), List.of(nodes)));
     }
 
     private static Runnable closeWatches(Script script, String node, WatchedKind... kinds) {

@@ -55,6 +55,8 @@ final class ServiceState {
     String predecessor = "";
     /** The speaker that has to keep responding to direct messages; empty if there is none. */
     String watched = "";
+    /** Whether the election omits endpoints that this speaker has only just read. Another one may have read them earlier. */
+    boolean delaysEndpoints;
     /** Whether this node could announce the Service. */
     boolean isCandidate;
     /** The {@link Reach#slot} of the first IP, if the gossip members cannot serve the Service. */
