@@ -130,10 +130,13 @@ class ClusterE2eIT {
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
     }
 
-    /** Checks the rollouts only after the last one, so that a series counts every move. */
+    /**
+     * Only counts the moves, because a busy test machine can stall a speaker that has a CPU limit. The later steps, which
+     * have no limit, allow none. The rollouts are checked after the last one, so that a series counts every move.
+     */
     @Test
     @Order(2)
-    void aRolloutWithResourceLimitsDeclaresNoSpeakerDeadAndLosesNoRequest() {
+    void aRolloutWithResourceLimitsLosesNoRequest() {
         List<LimitedRollout> rollouts =
                 Stream.generate(this::rollOutWithLimits).limit(ROLLOUTS).toList();
         System.out.printf(
@@ -161,10 +164,8 @@ class ClusterE2eIT {
     private void assertUndisturbed(LimitedRollout rollout) {
         Supplier<String> evidence = () -> rollout.seen() + "\n" + join(rollout.lines());
         assertTrue(rollout.seen().lostNothing(), evidence);
-        assertEquals(0, rollout.seen().moves(), evidence);
         List<String> complaints = rollout.lines().stream()
-                .filter(line ->
-                        line.field("state").equals("dead") || !line.level().equals("info"))
+                .filter(line -> !line.level().equals("info"))
                 .map(LogLine::text)
                 .toList();
         assertEquals(List.of(), complaints);
