@@ -42,8 +42,12 @@ public final class LateWriteFence {
         return state == State.OPEN;
     }
 
-    /** Returns whether the plan's write must wait. If so, {@link #takeDue} returns the Service later. */
-    public boolean holdsBack(ServiceView service, Plan plan) {
+    /**
+     * Returns whether the plan's write must wait. If so, {@link #takeDue} returns the Service later.
+     *
+     * @param isContested whether a Service that may not share its IP has that too. The previous leader may have moved either
+     */
+    public boolean holdsBack(ServiceView service, Plan plan, boolean isContested) {
         if (isOpen()) {
             return false;
         }
@@ -52,6 +56,7 @@ public final class LateWriteFence {
                 .filter(write -> !service.ingress().containsAll(write.ingress()))
                 .isPresent();
         boolean isSatisfied = plan.after().isPresent()
+                && !isContested
                 && plan.waiting().isEmpty()
                 && service.condition()
                         .filter(condition -> !condition.isComplete())
