@@ -61,6 +61,24 @@ class RareSituationsTest extends ScenarioFixture {
     }
 
     @Test
+    void aLateWriteCannotMoveTheServiceThatKeepsAContestedIp() {
+        run(TWO_IPS, sharing("a", 25), sharing("b", 80), SETTLE, Step.slowWrites(1));
+        run(annotate("a", SHARING_KEY, "k2"), setPorts("b", List.of(25)));
+        assertIps("a=1 b=1");
+        run(cutOffLeader(7), SETTLE);
+        assertIps("a=1 b=2");
+    }
+
+    @Test
+    void anIpThatLeftItsPoolDuringASlowWriteIsReplacedAtOnce() {
+        run(applyPool("p", "192.0.2.2-192.0.2.3"), Step.SHORT_WAIT, createService("a"), createService("b"));
+        run(ONE_IP, SETTLE, Step.slowWrites(5), delete("a"), applyPool("p", "192.0.2.2-192.0.2.4"), pass(5));
+        assertIps("b=1");
+        run(pass(5));
+        assertIps("b=3");
+    }
+
+    @Test
     void aGatewayIsWithdrawnWhileAPoolIsInvalid() {
         run(TWO_IPS, sharingDualStack("a", 80), applyPool("typo", "192.0.2.90"));
         run(Step.setHosts(List.of(), List.of("192.0.2.1")), DUAL_STACK, Step.setHosts(List.of(), List.of()), SETTLE);
