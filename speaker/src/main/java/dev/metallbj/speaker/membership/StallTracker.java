@@ -3,8 +3,8 @@ package dev.metallbj.speaker.membership;
 import java.time.Duration;
 
 /**
- * Measures how late the gossip thread has been during one wait for a direct message, as it is under a CPU limit. That
- * thread may then not have read the message. Not thread-safe.
+ * Measures how late the gossip thread has been during one wait, as it is under a CPU limit. This process may then not
+ * have read the response. Not thread-safe.
  */
 public final class StallTracker {
     /** Even an idle gossip thread wakes slightly late each time. */

@@ -103,6 +103,50 @@ class LateStandInTest {
         script.assertOutageAtMost(0);
     }
 
+    @Test
+    void slowRequestsForTheLeaseMoveNoIpWhileTheStandInIsThrottled() {
+        script.begin("REPLACE n2");
+        script.run(3_000);
+
+        standIn.delayLeases(4_800 * Scheduler.MILLISECOND);
+        throttle(8_000);
+
+        script.assertNoMoves();
+    }
+
+    @Test
+    void theIpsMoveIfAThrottledStandInNeverReadsTheLeaseAgain() {
+        script.begin("REPLACE n2");
+        script.run(3_000);
+
+        standIn.delayLeases(60 * Scheduler.SECOND);
+        throttle(14_500);
+
+        assertEquals(0, script.countOwnedBy("n2"));
+        script.assertOutageAtMost(0);
+    }
+
+    @Test
+    void aStallBetweenAResponseForTheLeaseAndItsProcessingMovesNoIp() {
+        standIn.delayLeases(900 * Scheduler.MILLISECOND);
+        script.begin("REPLACE n2");
+        script.run(3_500);
+
+        Runnable resume = standIn.stopAnnouncer();
+        stopGossipThread(5_000);
+        resume.run();
+        script.run(3_000);
+
+        script.assertNoMoves();
+    }
+
+    private void throttle(long millis) {
+        for (long passed = 0; passed < millis; passed += 500) {
+            stopGossipThread(490);
+            script.run(10);
+        }
+    }
+
     private void stopGossipThread(long millis) {
         Runnable resume = standIn.stopGossipThread();
         script.run(millis);

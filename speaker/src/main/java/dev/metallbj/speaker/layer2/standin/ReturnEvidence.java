@@ -1,6 +1,8 @@
 package dev.metallbj.speaker.layer2.standin;
 
+import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.StallTracker;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,12 +16,15 @@ import java.util.Optional;
  *       because it does not change during an image pull, a restart backoff or a slow start.
  * </ul>
  *
- * <p>A reported restart does not expire before the first request for the Lease has ended, because a speaker with a CPU
- * limit may need seconds for that request. Times are monotonic nanoseconds.
+ * <p>A speaker with a CPU limit may need seconds to read the Lease. A reported restart therefore does not expire before
+ * the first request has ended, and its timeout excludes this speaker's own delay. Times are monotonic nanoseconds.
  */
 final class ReturnEvidence {
     /** A kubelet reports a crash within about 2 s. MetalLB would move the IPs after 5 s or more. */
     private static final long TIMEOUT = Duration.ofSeconds(4).toNanos();
+
+    /** Limits the excluded delay, because a speaker with a CPU limit may always be late. */
+    private static final long MAX_OWN_DELAY = Duration.ofSeconds(10).toNanos();
 
     /** The kubelet may report a crash before the time at which gossip presumes that the speaker was last heard. */
     private static final long EARLY_REPORT_TOLERANCE = Duration.ofSeconds(1).toNanos();
@@ -28,6 +33,7 @@ final class ReturnEvidence {
 
     private static final long NEVER = Long.MAX_VALUE;
 
+    private final StallTracker stalls;
     private long seenAt;
     private boolean isRestarting;
     private boolean awaitsLease;
@@ -37,13 +43,18 @@ final class ReturnEvidence {
     private long renewedAt;
 
     /** @param missedAt when the speaker was first missed, which starts the timeout */
-    ReturnEvidence(long missedAt) {
+    ReturnEvidence(GossipHealth gossip, long missedAt) {
+        this.stalls = new StallTracker(gossip);
         this.seenAt = missedAt;
+        stalls.start();
     }
 
     /** Records evidence from the given time. */
     void record(long time) {
-        seenAt = Math.max(seenAt, time);
+        if (time > seenAt) {
+            seenAt = time;
+            stalls.start();
+        }
     }
 
     /**
@@ -61,18 +72,21 @@ final class ReturnEvidence {
             record(now);
         } else if (isRestarting) {
             record(changedAt);
-            kubelets.lease(node).ifPresent(this::follow);
+            kubelets.lease(node).ifPresent(lease -> follow(lease, now));
         }
     }
 
-    private void follow(NodeLease lease) {
+    private void follow(NodeLease lease, long now) {
         if (!lease.renewal().equals(renewal)) {
             renewal = lease.renewal();
             renewedAt = lease.readAt();
         }
-        if (renewal.filter(last -> lease.readAt() - renewedAt > last.interval().toNanos())
-                .isEmpty()) {
-            record(lease.readAt());
+        boolean isStale = renewal.filter(
+                        last -> lease.readAt() - renewedAt > last.interval().toNanos())
+                .isPresent();
+        if (!isStale && lease.readAt() > seenAt) {
+            // This speaker may have been stalled since the response arrived.
+            record(Math.min(now, lease.readAt() + stalls.delay()));
         }
     }
 
@@ -93,6 +107,7 @@ final class ReturnEvidence {
 
     /** Returns whether the latest evidence is too old. */
     boolean hasExpired(long now) {
-        return !awaitsLease && now - seenAt >= TIMEOUT;
+        long ownDelay = isRestarting ? Math.min(stalls.delay(), MAX_OWN_DELAY) : 0;
+        return !awaitsLease && now - seenAt - ownDelay >= TIMEOUT;
     }
 }

@@ -36,8 +36,8 @@ final class SpoofChecker {
     /** Limits the repetitions of a check, because a speaker with a CPU limit may always be late. */
     private static final long MAX_REPEAT_TIME = Duration.ofSeconds(2).toNanos();
 
-    /** How long an interface that has passed before stays open while no witness responds promptly to any message. */
-    private static final long MAX_WAIT_FOR_WITNESS = Duration.ofSeconds(10).toNanos();
+    /** A speaker that is short of CPU time is far more likely than a switch whose settings have just changed. */
+    private static final long MAX_REPEAT_TIME_IF_OPEN = Duration.ofSeconds(10).toNanos();
 
     private static final long BLOCKED_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
@@ -236,9 +236,9 @@ final class SpoofChecker {
     private boolean mayStillBeAcknowledged(Segment segment, long elapsed) {
         // A late gossip thread may not have read the acknowledgement. A stall in an earlier round counts too.
         boolean wasLate = segment.stalls.delay() > 0;
-        // A speaker that is short of CPU time is far more likely than a switch whose settings have just changed.
-        boolean isWitnessLate = segment.result == Result.OPEN && witnesses.respondedAt() < segment.polledAt;
-        return wasLate && elapsed < MAX_REPEAT_TIME || isWitnessLate && elapsed < MAX_WAIT_FOR_WITNESS;
+        return segment.result == Result.OPEN
+                ? (wasLate || witnesses.respondedAt() < segment.polledAt) && elapsed < MAX_REPEAT_TIME_IF_OPEN
+                : wasLate && elapsed < MAX_REPEAT_TIME;
     }
 
     private void end(Segment segment, Result result) {

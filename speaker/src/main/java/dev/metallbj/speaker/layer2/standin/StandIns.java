@@ -74,8 +74,8 @@ public final class StandIns {
         boolean returned;
         Optional<StandInChange.Kind> failure = Optional.empty();
 
-        AbsentNode(long missedAt) {
-            this.evidence = new ReturnEvidence(missedAt);
+        AbsentNode(ReturnEvidence evidence) {
+            this.evidence = evidence;
         }
 
         Stream<NodeCheck> checks() {
@@ -136,7 +136,7 @@ public final class StandIns {
                 }
                 return;
             }
-            AbsentNode node = absent.computeIfAbsent(name, _ -> new AbsentNode(now));
+            AbsentNode node = absent.computeIfAbsent(name, _ -> new AbsentNode(new ReturnEvidence(gossip, now)));
             node.returned = false;
             if (replaced || peer.status() == Status.DEAD) {
                 node.downSince = Math.min(node.downSince, replaced ? now : peer.since());

@@ -43,8 +43,8 @@ class SpoofCheckerTest {
     };
 
     @ParameterizedTest
-    @CsvSource({"0, 300", "200, 2100", "60000, 2100"})
-    void anUrgentCheckLastsLongerWhileGossipIsLate(long stalledMillis, long closedAtMillis) {
+    @CsvSource({"false, 0, 300", "false, 200, 2100", "false, 60000, 2100", "true, 0, 600", "true, 60000, 10200"})
+    void anUrgentCheckLastsLongerWhileGossipIsLate(boolean hasPassed, long stalledMillis, long closedAtMillis) {
         long stalledUntil = Duration.ofMillis(stalledMillis).toNanos();
         SpoofChecker checker = new SpoofChecker(
                 new GossipHealth() {
@@ -56,6 +56,9 @@ class SpoofCheckerTest {
                 polled);
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())), Set.of(THIRD));
+        if (hasPassed) {
+            checker.acknowledged("eth0");
+        }
         checker.startCheck("eth0", IP, LEAVING, List.of(THIRD), true, 0);
 
         assertEquals(closedAtMillis, millisUntilClosed(checker));
