@@ -45,6 +45,18 @@ final class OwnershipRulesTest {
         assertEquals(holding(Standing.ELECTED, Tenure.INITIAL, 10), stepToHolding());
     }
 
+    /** Otherwise it would log a move, although a slow stand-in keeps the IPs on its node. */
+    @Test
+    void aReplacedSpeakerThatSeesNoStandInStillExpectsOne() {
+        assertInstanceOf(Announcing.class, step());
+        situation.exit = Exit.REPLACED;
+        situation.ranking = List.of(OTHER);
+        assertInstanceOf(Releasing.class, step());
+
+        situation.now = last.dueAt();
+        assertEquals(SELF, assertInstanceOf(Idle.class, step()).owner().node());
+    }
+
     @Test
     void aNodeWithoutAnInterfaceOrEndpointTakesNothing() {
         situation.canAnnounce = false;
