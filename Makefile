@@ -108,7 +108,7 @@ histories: toolchain ## Check IP allocation in 20,000 random histories with new 
 	@$(MVN) -q -pl controller -am test -Dtest=AllocationHistoryTest,ReplayedHistoryTest -Dtest.jit.level=4 \
 		-Dhistories=$(or $(HISTORIES),20000) -Dhistories.seed=$(or $(SEED),$$(date +%s))
 
-rollouts: cluster-parts image $(if $(IS_NATIVE),native) ## Restart the speakers 30 times with a 100m CPU limit, and count moves and lost requests. ROLLOUTS=n sets the number.
+rollouts: cluster-parts image $(if $(IS_NATIVE),native) ## Restart the speakers 30 times with a 100m CPU limit, and fail on a move or a lost request. ROLLOUTS=n sets the number.
 	@$(VERIFY) -Pe2e -DskipUnitTests -Dcluster.rollouts=$(or $(ROLLOUTS),30) \
 		'-Dit.test=ClusterE2eIT#threeNodesBecomeReady*+announcesTheFirstIp*+aRolloutWithResourceLimits*'
 

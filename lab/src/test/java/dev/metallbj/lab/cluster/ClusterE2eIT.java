@@ -67,6 +67,9 @@ class ClusterE2eIT {
     /** How often the speakers are rolled out with resource limits. {@code make rollouts} raises it. */
     private static final int ROLLOUTS = Integer.getInteger("cluster.rollouts", 1);
 
+    /** In CI, the simulations run at the same time, and can stall a speaker that has a CPU limit. */
+    private static final boolean IS_MACHINE_IDLE = System.getProperty("cluster.rollouts") != null;
+
     private Optional<LocalCluster> started = Optional.empty();
     private Optional<Installation> installed = Optional.empty();
     private Optional<LongLivedClients> clients = Optional.empty();
@@ -130,10 +133,7 @@ class ClusterE2eIT {
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
     }
 
-    /**
-     * Only counts the moves, because a busy test machine can stall a speaker that has a CPU limit. The later steps, which
-     * have no limit, allow none. The rollouts are checked after the last one, so that a series counts every move.
-     */
+    /** Checks the rollouts only after the last one, so that a series counts every move. */
     @Test
     @Order(2)
     void aRolloutWithResourceLimitsLosesNoRequest() {
@@ -164,8 +164,14 @@ class ClusterE2eIT {
     private void assertUndisturbed(LimitedRollout rollout) {
         Supplier<String> evidence = () -> rollout.seen() + "\n" + join(rollout.lines());
         assertTrue(rollout.seen().lostNothing(), evidence);
+        if (IS_MACHINE_IDLE) {
+            assertEquals(0, rollout.seen().moves(), evidence);
+        } else if (rollout.seen().moves() > 0) {
+            System.out.println(evidence.get());
+        }
         List<String> complaints = rollout.lines().stream()
-                .filter(line -> !line.level().equals("info"))
+                .filter(line -> (IS_MACHINE_IDLE && line.field("state").equals("dead"))
+                        || !line.level().equals("info"))
                 .map(LogLine::text)
                 .toList();
         assertEquals(List.of(), complaints);
