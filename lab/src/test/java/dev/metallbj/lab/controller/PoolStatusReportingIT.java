@@ -200,20 +200,22 @@ class PoolStatusReportingIT {
     void theConfigurationStateReportsInvalidPools() {
         cluster.applyPool("green", "192.0.2.8/30");
         awaitState("[\"controller\",\"Valid\",null");
-        cluster.applyPool("blue", "192.0.2.0 - 192.0.2.11");
-        String wrong = "IPAddressPool metallb-system/green: spec.addresses[0] \\\"192.0.2.8/30\\\"";
-        await(
-                "the summary names the object, field, value and conflicting pool: " + row(),
-                () -> row().startsWith("[\"controller\",\"Invalid\"")
-                        && row().contains(wrong)
-                        && row().contains("\\\"192.0.2.0 - 192.0.2.11\\\"")
-                        && row().contains("IPAddressPool metallb-system/blue"));
+        // The newer pool is the invalid one. If both are created within one second, the later name decides.
+        cluster.applyPool("yellow", "192.0.2.0 - 192.0.2.11");
+        awaitState("[\"controller\",\"Invalid\"");
         ConfigurationState.Status status = status();
-        assertEquals(status.errorSummary(), status.conditions().getFirst().message());
+        String summary = status.errorSummary();
+        assertTrue(
+                summary.contains("IPAddressPool metallb-system/yellow: spec.addresses[0] \"192.0.2.0 - 192.0.2.11\""),
+                summary);
+        assertTrue(
+                summary.contains("\"192.0.2.8/30\" (spec.addresses[0] of IPAddressPool metallb-system/green)"),
+                summary);
+        assertEquals(summary, status.conditions().getFirst().message());
         assertEquals(
                 "controller", cluster.state().get().getMetadata().getLabels().get("metallb.io/component-type"));
 
-        cluster.deletePool("blue");
+        cluster.deletePool("yellow");
         awaitState("[\"controller\",\"Valid\",null");
     }
 
