@@ -43,6 +43,8 @@ class BulkAssignmentIT {
     @BeforeEach
     void createServices() {
         cluster = ControllerCluster.start();
+        // The controller pauses for up to 4 s after a slow pass, which could skip the report of a shorter wait.
+        cluster.useProductionTimers();
         cluster.createNamespace(NAMESPACE);
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < SERVICES; i++) {
