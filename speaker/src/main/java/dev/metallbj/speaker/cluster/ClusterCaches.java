@@ -348,11 +348,6 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
-    public long leaseRequestEndedAt(String node) {
-        return leases.requestEndedAt(node);
-    }
-
-    @Override
     public Optional<NodeLease> lease(String node) {
         return leases.latest(node);
     }

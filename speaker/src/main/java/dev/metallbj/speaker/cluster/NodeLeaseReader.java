@@ -3,22 +3,13 @@ package dev.metallbj.speaker.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.AsyncBody;
-import io.fabric8.kubernetes.client.http.BufferUtil;
-import io.fabric8.kubernetes.client.http.HttpRequest;
-import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.fabric8.kubernetes.client.utils.URLUtils;
-import java.io.ByteArrayOutputStream;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,22 +20,26 @@ final class NodeLeaseReader {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLeaseReader.class);
 
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** A kubelet renews its Lease this often within the Lease's duration. */
     private static final int RENEWALS_PER_DURATION = 4;
 
     private final KubernetesClient client;
     private final Map<String, NodeLease> leases = new ConcurrentHashMap<>();
-    private final Map<String, Long> endedAt = new ConcurrentHashMap<>();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
     NodeLeaseReader(KubernetesClient client) {
         this.client = client;
     }
 
-    /** Sends one request and returns immediately. */
+    /**
+     * Sends a request unless one is in flight, and returns immediately. Each concurrent request needs its own TLS
+     * handshake, so with a CPU limit they would delay each other until none ends in time.
+     */
     void request(String node) {
-        Thread.ofPlatform().daemon().name("node-lease").start(() -> send(node));
+        if (inFlight.add(node)) {
+            Thread.ofPlatform().daemon().name("node-lease").start(() -> send(node));
+        }
     }
 
     /** Returns the latest response. */
@@ -52,71 +47,41 @@ final class NodeLeaseReader {
         return Optional.ofNullable(leases.get(node));
     }
 
-    /** Returns when a request last ended, or {@link Long#MIN_VALUE}. Its response is available by then. */
-    long requestEndedAt(String node) {
-        return endedAt.getOrDefault(node, Long.MIN_VALUE);
-    }
-
     /** Discards the response for a deleted Node. */
     void forget(String node) {
         leases.remove(node);
-        endedAt.remove(node);
     }
 
     /** Blocks until the request has ended. */
     private void send(String node) {
         try {
-            HttpRequest request = client.getHttpClient()
-                    .newHttpRequestBuilder()
-                    .uri(URLUtils.join(client.getMasterUrl().toString(), LEASES, node))
-                    .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .build();
-            ByteArrayOutputStream body = new ByteArrayOutputStream();
-            Optional<NodeLease.Renewal> renewal = renewal(exchange(request, body), body);
-            leases.put(node, new NodeLease(System.nanoTime(), renewal));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            long start = System.nanoTime();
+            Optional<NodeLease.Renewal> renewal = read(node).map(this::renewal);
+            long now = System.nanoTime();
+            leases.put(node, new NodeLease(now, now - start, renewal));
+        } catch (RuntimeException e) {
             LOG.atDebug().setCause(e).addKeyValue("for", node).log("cannot read the node's Lease");
         } finally {
-            endedAt.put(node, System.nanoTime());
+            inFlight.remove(node);
         }
     }
 
-    /** The client's timeout covers only the response's headers, so this cancels a request whose body is late. */
-    private HttpResponse<?> exchange(HttpRequest request, ByteArrayOutputStream body)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<HttpResponse<AsyncBody>> headers = client.getHttpClient()
-                .consumeBytes(request, (buffers, source) -> {
-                    body.writeBytes(BufferUtil.toArray(buffers));
-                    source.consume();
-                });
+    /** Returns the Lease's JSON; empty if it does not exist, or this speaker may not read it. */
+    private Optional<String> read(String node) {
         try {
-            return headers.thenCompose(response -> {
-                        response.body().consume();
-                        return response.body().done().thenApply(_ -> response);
-                    })
-                    .get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            headers.cancel(true);
-            var _ = headers.thenAccept(response -> response.body().cancel());
-            throw e;
-        }
-    }
-
-    private Optional<NodeLease.Renewal> renewal(HttpResponse<?> response, ByteArrayOutputStream body) {
-        if (response.code() == HttpURLConnection.HTTP_NOT_FOUND
-                || response.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+            return Optional.ofNullable(client.raw(LEASES + "/" + node));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
             return Optional.empty();
         }
-        if (!response.isSuccessful()) {
-            throw new IllegalStateException("the API server responded with status " + response.code());
-        }
-        JsonNode lease =
-                client.getKubernetesSerialization().unmarshal(body.toString(StandardCharsets.UTF_8), JsonNode.class);
+    }
+
+    private NodeLease.Renewal renewal(String json) {
+        JsonNode lease = client.getKubernetesSerialization().unmarshal(json, JsonNode.class);
         Duration duration =
                 Duration.ofSeconds(lease.at("/spec/leaseDurationSeconds").asInt());
-        return Optional.of(
-                new NodeLease.Renewal(lease.at("/spec/renewTime").asText(), duration.dividedBy(RENEWALS_PER_DURATION)));
+        return new NodeLease.Renewal(lease.at("/spec/renewTime").asText(), duration.dividedBy(RENEWALS_PER_DURATION));
     }
 }

@@ -90,11 +90,6 @@ public class FakeCluster implements ClusterView {
     public void requestLease(String node) {}
 
     @Override
-    public long leaseRequestEndedAt(String node) {
-        return Long.MIN_VALUE;
-    }
-
-    @Override
     public Optional<NodeLease> lease(String node) {
         return Optional.empty();
     }

@@ -11,16 +11,15 @@ import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.meta.WatchedKind;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** One speaker's informer caches. */
 final class SpeakerCache implements ClusterView {
-    /** As in the speaker. An API server that is down never refuses the connection here, which is the slower case. */
-    private static final long LEASE_TIMEOUT = 5 * Scheduler.SECOND;
-
     private final Cluster cluster;
     private final Node node;
     private final Inbox inbox;
@@ -28,7 +27,7 @@ final class SpeakerCache implements ClusterView {
     private final ApiWatch watch;
     private final Map<String, Long> speakerChangedAt = new HashMap<>();
     private final Map<String, NodeLease> leases = new HashMap<>();
-    private final Map<String, Long> leaseRequestEndedAt = new HashMap<>();
+    private final Set<String> leasesInFlight = new HashSet<>();
     private ApiState state = ApiState.EMPTY;
     private long listRevision;
     private boolean hasBeenReady;
@@ -105,19 +104,15 @@ final class SpeakerCache implements ClusterView {
     @Override
     public void requestLease(String name) {
         Scheduler scheduler = cluster.scheduler();
-        boolean responds = node.reachesApi() && node.leaseLag() < LEASE_TIMEOUT;
+        if (!node.reachesApi() || !leasesInFlight.add(name)) {
+            return;
+        }
+        long latency = node.leaseLag();
         Optional<NodeLease.Renewal> renewal = cluster.controlPlane().leaseRenewal(name);
-        scheduler.after(responds ? node.leaseLag() : LEASE_TIMEOUT, () -> {
-            if (responds) {
-                leases.put(name, new NodeLease(scheduler.now(), renewal));
-            }
-            leaseRequestEndedAt.put(name, scheduler.now());
+        scheduler.after(latency, () -> {
+            leasesInFlight.remove(name);
+            leases.put(name, new NodeLease(scheduler.now(), latency, renewal));
         });
-    }
-
-    @Override
-    public long leaseRequestEndedAt(String name) {
-        return leaseRequestEndedAt.getOrDefault(name, Long.MIN_VALUE);
     }
 
     @Override

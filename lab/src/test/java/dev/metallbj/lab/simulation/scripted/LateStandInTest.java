@@ -82,9 +82,10 @@ class LateStandInTest {
         assertEquals(0, script.countOwnedBy("n2"));
     }
 
-    @Test
-    void aSlowFirstRequestForTheLeaseMovesNoIp() {
-        standIn.delayLeases(4_800 * Scheduler.MILLISECOND);
+    @ParameterizedTest
+    @ValueSource(longs = {4_800, 8_000})
+    void aSlowFirstRequestForTheLeaseMovesNoIp(long millis) {
+        standIn.delayLeases(millis * Scheduler.MILLISECOND);
 
         script.during(20_000, "KILL n2");
         script.run(5_000);
@@ -93,11 +94,11 @@ class LateStandInTest {
     }
 
     @Test
-    void theIpsMoveWhenTheFirstRequestForTheLeaseTimesOut() {
+    void theIpsMoveIfTheStandInNeverReadsTheLease() {
         standIn.delayLeases(60 * Scheduler.SECOND);
 
         script.begin("REPLACE n2");
-        script.run(5_500);
+        script.run(11_500);
 
         assertEquals(0, script.countOwnedBy("n2"));
         script.assertOutageAtMost(0);
@@ -109,7 +110,7 @@ class LateStandInTest {
         script.run(3_000);
 
         standIn.delayLeases(4_800 * Scheduler.MILLISECOND);
-        throttle(8_000);
+        throttle(8_000, 0.98);
 
         script.assertNoMoves();
     }
@@ -120,7 +121,7 @@ class LateStandInTest {
         script.run(3_000);
 
         standIn.delayLeases(60 * Scheduler.SECOND);
-        throttle(14_500);
+        throttle(14_500, 0.98);
 
         assertEquals(0, script.countOwnedBy("n2"));
         script.assertOutageAtMost(0);
@@ -140,10 +141,37 @@ class LateStandInTest {
         script.assertNoMoves();
     }
 
-    private void throttle(long millis) {
+    /** The late responses still show the previous renewal, more than one interval after it was first seen. */
+    @ParameterizedTest
+    @ValueSource(longs = {10_000, 12_000, 14_000})
+    void aLeaseThatBecomesSlowToReadMovesNoIpWhileTheStandInIsThrottled(long after) {
+        script.begin("REPLACE n2");
+        throttle(after, 0.5);
+
+        standIn.delayLeases(4_800 * Scheduler.MILLISECOND);
+        throttle(20_000, 0.5);
+
+        script.assertNoMoves();
+    }
+
+    @Test
+    void aPausedStandInKeepsTheIpsOfAPausedSpeaker() {
+        script.begin("PAUSE n2");
+        script.run(3_000);
+
+        Runnable resume = standIn.stopAnnouncer();
+        stopGossipThread(4_500);
+        resume.run();
+        script.run(3_000);
+
+        script.assertNoMoves();
+    }
+
+    private void throttle(long millis, double share) {
+        long stall = Math.round(500 * share);
         for (long passed = 0; passed < millis; passed += 500) {
-            stopGossipThread(490);
-            script.run(10);
+            stopGossipThread(stall);
+            script.run(500 - stall);
         }
     }
 

@@ -14,15 +14,8 @@ public interface KubeletView {
      */
     long speakerChangedAt(String node);
 
-    /** Starts to read the node's Lease. If the API server responds, {@link #lease} returns the result. */
+    /** Starts to read the node's Lease, unless a request is in flight. {@link #lease} returns the response. */
     void requestLease(String node);
-
-    /**
-     * Returns when a request for the node's Lease last ended, with a response, an error or its timeout.
-     *
-     * @return monotonic nanoseconds, or {@link Long#MIN_VALUE} if none has
-     */
-    long leaseRequestEndedAt(String node);
 
     /** Returns the latest result of {@link #requestLease}. */
     Optional<NodeLease> lease(String node);

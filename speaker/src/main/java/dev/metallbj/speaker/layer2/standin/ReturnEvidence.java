@@ -16,12 +16,15 @@ import java.util.Optional;
  *       because it does not change during an image pull, a restart backoff or a slow start.
  * </ul>
  *
- * <p>A speaker with a CPU limit may need seconds to read the Lease. A reported restart therefore does not expire before
- * the first request has ended, and its timeout excludes this speaker's own delay. Times are monotonic nanoseconds.
+ * <p>The timeout grows by the time that this speaker needs to see more evidence: its own delay, and the latency of a
+ * request for the Lease. With a CPU limit, each can be seconds. Times are monotonic nanoseconds.
  */
 final class ReturnEvidence {
     /** A kubelet reports a crash within about 2 s. MetalLB would move the IPs after 5 s or more. */
     private static final long TIMEOUT = Duration.ofSeconds(4).toNanos();
+
+    /** Assumed until the first response, which may need a TLS handshake. */
+    private static final long INITIAL_LATENCY = Duration.ofSeconds(6).toNanos();
 
     /** Limits the excluded delay, because a speaker with a CPU limit may always be late. */
     private static final long MAX_OWN_DELAY = Duration.ofSeconds(10).toNanos();
@@ -31,13 +34,11 @@ final class ReturnEvidence {
 
     private static final long LEASE_POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
 
-    private static final long NEVER = Long.MAX_VALUE;
-
     private final StallTracker stalls;
+    private final long missedAt;
     private long seenAt;
     private boolean isRestarting;
-    private boolean awaitsLease;
-    private long firstLeaseRequest = NEVER;
+    private long latency;
     private long nextLeaseRequest = Long.MIN_VALUE;
     private Optional<NodeLease.Renewal> renewal = Optional.empty();
     private long renewedAt;
@@ -45,16 +46,16 @@ final class ReturnEvidence {
     /** @param missedAt when the speaker was first missed, which starts the timeout */
     ReturnEvidence(GossipHealth gossip, long missedAt) {
         this.stalls = new StallTracker(gossip);
+        this.missedAt = missedAt;
         this.seenAt = missedAt;
+        this.renewedAt = missedAt;
         stalls.start();
     }
 
-    /** Records evidence from the given time. */
-    void record(long time) {
-        if (time > seenAt) {
-            seenAt = time;
-            stalls.start();
-        }
+    /** Records new evidence. */
+    void record(long now) {
+        seenAt = now;
+        stalls.start();
     }
 
     /**
@@ -65,36 +66,31 @@ final class ReturnEvidence {
     void follow(String node, Peer peer, KubeletView kubelets, boolean isStandingIn, long now) {
         long changedAt = kubelets.speakerChangedAt(node);
         isRestarting = peer.isReplaced() || changedAt > peer.heardAt() - EARLY_REPORT_TOLERANCE;
-        firstLeaseRequest = isStandingIn ? firstLeaseRequest : NEVER;
-        // Read before the Lease, so that the response of a request that has ended is not missed.
-        awaitsLease = isRestarting && kubelets.leaseRequestEndedAt(node) < firstLeaseRequest;
+        Optional<NodeLease> lease = kubelets.lease(node).filter(latest -> latest.readAt() > missedAt);
+        latency = isRestarting ? lease.map(NodeLease::latency).orElse(INITIAL_LATENCY) : 0;
         if (isRestarting && !isStandingIn) {
             record(now);
         } else if (isRestarting) {
-            record(changedAt);
-            kubelets.lease(node).ifPresent(lease -> follow(lease, now));
+            seenAt = Math.max(seenAt, changedAt);
+            lease.ifPresent(latest -> follow(latest, now));
         }
     }
 
+    /** A renewal counts for one interval, as far as the API server has responded. Without a Lease, each response counts. */
     private void follow(NodeLease lease, long now) {
-        if (!lease.renewal().equals(renewal)) {
+        if (!lease.renewal().equals(renewal) || (renewal.isEmpty() && lease.readAt() > renewedAt)) {
             renewal = lease.renewal();
-            renewedAt = lease.readAt();
+            renewedAt = now;
+            record(now);
         }
-        boolean isStale = renewal.filter(
-                        last -> lease.readAt() - renewedAt > last.interval().toNanos())
-                .isPresent();
-        if (!isStale && lease.readAt() > seenAt) {
-            // This speaker may have been stalled since the response arrived.
-            record(Math.min(now, lease.readAt() + stalls.delay()));
-        }
+        long interval = renewal.map(last -> last.interval().toNanos()).orElse(0L);
+        seenAt = Math.max(seenAt, Math.min(lease.readAt(), renewedAt + interval));
     }
 
     /** Returns whether to request the Lease now. */
     boolean takeLeaseRequest(long now) {
         boolean isDue = isRestarting && now >= nextLeaseRequest;
         if (isDue) {
-            firstLeaseRequest = Math.min(firstLeaseRequest, now);
             nextLeaseRequest = now + LEASE_POLL_INTERVAL;
         }
         return isDue;
@@ -107,7 +103,8 @@ final class ReturnEvidence {
 
     /** Returns whether the latest evidence is too old. */
     boolean hasExpired(long now) {
-        long ownDelay = isRestarting ? Math.min(stalls.delay(), MAX_OWN_DELAY) : 0;
-        return !awaitsLease && now - seenAt - ownDelay >= TIMEOUT;
+        // A node that never showed any evidence may have lost its data path, which must not wait for this speaker.
+        long ownDelay = seenAt > missedAt ? Math.min(stalls.delay(), MAX_OWN_DELAY) : 0;
+        return now - seenAt >= TIMEOUT + latency + ownDelay;
     }
 }
