@@ -28,6 +28,9 @@ class PoolChangesIT {
     /** A Service keeps a forbidden or unwanted IP for half of this time. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
+    /** The report of a wait then stays visible for 6 s, which outlasts the controller's longest pause after a slow pass. */
+    private static final Duration LONG_GRACE_PERIOD = Duration.ofSeconds(16);
+
     /** Long enough for the controller to act on each object of a change separately. */
     private static final Duration BETWEEN_OBJECTS = Duration.ofMillis(500);
 
@@ -55,6 +58,7 @@ class PoolChangesIT {
 
     @Test
     void aRenumberedPoolServesItsServiceBeforeANewOne() {
+        cluster.shortenTimers(LONG_GRACE_PERIOD);
         cluster.applyPool("internal", "192.0.2.1/32");
         cluster.applyPool("public", PUBLIC_RANGE);
         runWithIngress();
@@ -125,6 +129,7 @@ class PoolChangesIT {
 
     @Test
     void aMistypedNamespaceThatIsCorrectedInTimeMovesNoService() {
+        cluster.shortenTimers(LONG_GRACE_PERIOD);
         applyTeamPool(SHOP);
         cluster.applyPool("public", PUBLIC_RANGE);
         runWithIngress();
@@ -135,7 +140,8 @@ class PoolChangesIT {
 
         awaitCondition("ingress", "True Assigned");
         assertFalse(Await.until(
-                GRACE_PERIOD.dividedBy(2), () -> !cluster.ips(SHOP, "ingress").equals(List.of("192.0.2.1"))));
+                LONG_GRACE_PERIOD.dividedBy(2),
+                () -> !cluster.ips(SHOP, "ingress").equals(List.of("192.0.2.1"))));
     }
 
     @Test

@@ -30,6 +30,8 @@ class SafeDefaultsIT {
 
     @Test
     void aPoolServesRequestsOnlyOnceItsSelectorsMatchTheNamespace() {
+        // The last step must end before the Service loses its IP.
+        cluster.useProductionTimers();
         apply("""
                 {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: team},
                 spec: {addresses: [192.0.2.0/28], serviceAllocation: {namespaceSelectors: [{matchLabels: {team: a}}]}}}
