@@ -3,6 +3,7 @@ package dev.metallbj.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.chart.Helm;
@@ -164,18 +165,25 @@ class ClusterE2eIT {
     private void assertUndisturbed(LimitedRollout rollout) {
         Supplier<String> evidence = () -> rollout.seen() + "\n" + join(rollout.lines());
         assertTrue(rollout.seen().lostNothing(), evidence);
+        assertEquals(
+                List.of(),
+                rollout.lines().stream()
+                        .filter(line -> !line.level().equals("info") && !showsStall(line))
+                        .map(LogLine::text)
+                        .toList());
+        boolean wasStalled =
+                rollout.seen().moves() > 0 || rollout.lines().stream().anyMatch(ClusterE2eIT::showsStall);
         if (IS_MACHINE_IDLE) {
-            assertEquals(0, rollout.seen().moves(), evidence);
-        } else if (rollout.seen().moves() > 0) {
+            assertFalse(wasStalled, evidence);
+        } else if (wasStalled) {
             System.out.println(evidence.get());
         }
-        List<String> complaints = rollout.lines().stream()
-                .filter(line -> (IS_MACHINE_IDLE && line.field("state").equals("dead"))
-                        || !line.level().equals("info"))
-                .map(LogLine::text)
-                .toList();
-        assertEquals(List.of(), complaints);
         assertEquals(2 * cluster().nodes().size(), rollout.pods(), "the old and the new Pods");
+    }
+
+    /** If gossip declares a stalled speaker dead, the others can then warn that it still runs. */
+    private static boolean showsStall(LogLine line) {
+        return line.field("state").equals("dead") || line.event().equals("splitBrainAvoided");
     }
 
     private static String join(List<LogLine> lines) {
