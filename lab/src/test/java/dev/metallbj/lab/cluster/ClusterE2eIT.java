@@ -181,7 +181,7 @@ class ClusterE2eIT {
         assertEquals(2 * cluster().nodes().size(), rollout.pods(), "the old and the new Pods");
     }
 
-    /** If gossip declares a stalled speaker dead, the others can then warn that it still runs. */
+    /** Returns whether the line reports a dead speaker, or warns that a speaker declared dead is still running. */
     private static boolean showsStall(LogLine line) {
         return line.field("state").equals("dead") || line.event().equals("splitBrainAvoided");
     }
