@@ -84,7 +84,9 @@ final class ReturnEvidence {
             record(now);
         }
         long interval = renewal.map(last -> last.interval().toNanos()).orElse(0L);
-        seenAt = Math.max(seenAt, Math.min(lease.readAt(), renewedAt + interval));
+        // The kubelet may have renewed the Lease just after the previous poll.
+        long nextRenewal = renewedAt - LEASE_POLL_INTERVAL + interval;
+        seenAt = Math.max(seenAt, Math.min(lease.readAt(), nextRenewal));
     }
 
     /** Returns whether to request the Lease now. */
