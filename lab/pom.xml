@@ -56,7 +56,7 @@
     <dependency>
       <groupId>dev.metallbj</groupId>
       <artifactId>metallb-test-support</artifactId>
-      <scope>test</scope>
+      <scope>compile</scope>
     </dependency>
   </dependencies>
 

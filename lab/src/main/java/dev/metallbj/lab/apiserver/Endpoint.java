@@ -3,13 +3,11 @@ package dev.metallbj.lab.apiserver;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.network.Relay;
+import dev.metallbj.runtime.http.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The addresses of etcd and kube-apiserver.
@@ -18,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param bindAddress the address that kube-apiserver listens on
  * @param advertisedAddress the address in its certificate, which cluster members use
  * @param port kube-apiserver's port
- * @param etcdPort etcd's client port on loopback; the next port is its unused peer port
+ * @param etcdPort etcd's client port on loopback
  * @param hostUrl the URL for processes on the host, including this JVM
  * @param segmentUrl the URL for processes on the segment, or {@code hostUrl} if there is no segment
  * @param relay forwards from the host to the segment; empty if there is no segment
@@ -35,15 +33,13 @@ record Endpoint(
 
     private static final int SEGMENT_PORT = 6443;
     private static final int SEGMENT_ETCD_PORT = 2379;
-    // Stay below the ephemeral port range (from 32768), so that the port is still free after a restart.
-    private static final int LOWEST_PORT = 20_000;
-    private static final int HIGHEST_PORT = 30_000;
 
     /** Chooses free ports on loopback. */
     static Endpoint onLoopback() {
-        int port = freePorts(1);
+        int port = FreePorts.next();
         String url = "https://127.0.0.1:" + port;
-        return new Endpoint(Optional.empty(), "127.0.0.1", "127.0.0.1", port, freePorts(2), url, url, Optional.empty());
+        return new Endpoint(
+                Optional.empty(), "127.0.0.1", "127.0.0.1", port, FreePorts.next(), url, url, Optional.empty());
     }
 
     /** Uses the segment's control plane address, and starts a relay to it from the host. */
@@ -65,29 +61,6 @@ record Endpoint(
                     Optional.of(relay));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the relay to the API server", e);
-        }
-    }
-
-    /** Returns the first of {@code count} consecutive free ports. */
-    private static int freePorts(int count) {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int first = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT - count);
-            boolean free = true;
-            for (int port = first; port < first + count; port++) {
-                free &= isFree(port);
-            }
-            if (free) {
-                return first;
-            }
-        }
-        throw new IllegalStateException("no free port from " + LOWEST_PORT + " to " + HIGHEST_PORT);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
         }
     }
 }

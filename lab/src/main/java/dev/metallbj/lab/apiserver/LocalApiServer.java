@@ -384,7 +384,8 @@ public final class LocalApiServer implements AutoCloseable {
 
     private List<String> etcdArguments() {
         String clients = "http://127.0.0.1:" + endpoint.etcdPort();
-        String peers = "http://127.0.0.1:" + (endpoint.etcdPort() + 1);
+        // A single member has no peers, so any port will do.
+        String peers = "http://127.0.0.1:0";
         return List.of(
                 binaries.etcd().toString(),
                 "--data-dir=" + storeDirectory(),
